@@ -1,5 +1,7 @@
 package io.drover.api;
 
+import static io.drover.api.AnswerThreads.await;
+
 import com.google.protobuf.Message;
 import io.drover.api.history.HistoryQueries;
 import io.drover.engine.coordinator.requests.Intake;
@@ -101,16 +103,14 @@ public final class ClusterServiceServer implements BindableService {
                 request -> integrations.remove(RequestCodec.context(request.getContext()), request));
         change(
                 ClusterServiceGrpc.getPauseMaintenanceMethod(),
-                request -> interrupt(request.getContext(), Interruption::pause)
-                        .thenApply(effect -> PauseMaintenanceResponse.newBuilder()
-                                .addEffects(effect)
-                                .build()));
+                request -> AnswerThreads.build(() -> PauseMaintenanceResponse.newBuilder()
+                        .addEffects(interrupt(request.getContext(), Interruption::pause))
+                        .build()));
         change(
                 ClusterServiceGrpc.getCancelMaintenanceMethod(),
-                request -> interrupt(request.getContext(), Interruption::cancel)
-                        .thenApply(effect -> CancelMaintenanceResponse.newBuilder()
-                                .addEffects(effect)
-                                .build()));
+                request -> AnswerThreads.build(() -> CancelMaintenanceResponse.newBuilder()
+                        .addEffects(interrupt(request.getContext(), Interruption::cancel))
+                        .build()));
         RequestCodec.methods().stream()
                 .filter(method -> !unary.containsKey(method))
                 .forEach(this::decide);
@@ -131,7 +131,7 @@ public final class ClusterServiceServer implements BindableService {
         add(
                 ClusterServiceGrpc.getGetIncidentMethod(),
                 (request, out) ->
-                        Observers.answer(incidentTurns.next(() -> incidents.answer(request, wholeStatus())), out));
+                        Observers.answer(incidentTurns.compute(() -> incidents.answer(request, wholeStatus())), out));
         service.addMethod(
                 ClusterServiceGrpc.getWatchOperationMethod(), ServerCalls.asyncServerStreamingCall(this::watch));
         service.addMethod(
@@ -288,22 +288,20 @@ public final class ClusterServiceServer implements BindableService {
                 }));
     }
 
-    /** Returns what it does. */
-    private CompletionStage<String> interrupt(RequestContext context, Function<MaintenanceRecord, Interruption> how) {
-        return cluster.config().thenCompose(config -> {
-            MaintenanceRecord run = config.getMaintenance();
-            if (run.getPendingCount() == 0) {
-                throw new RequestException(
-                        RequestError.of(ErrorKind.REFUSED, "nothing was changed", "no rolling update is in progress"));
-            }
-            Interruption interruption = how.apply(run);
-            SetMaintenanceRequest request = SetMaintenanceRequest.newBuilder()
-                    .setContext(context)
-                    .setMaintenance(interruption.next().toBuilder().setRevision(run.getRevision() + 1))
-                    .build();
-            return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getSetMaintenanceMethod(), request))
-                    .thenApply(done -> interruption.effect());
-        });
+    /** Pauses or cancels the rolling update, and returns a sentence about the effect. Blocks. */
+    private String interrupt(RequestContext context, Function<MaintenanceRecord, Interruption> how) {
+        MaintenanceRecord run = await(cluster.config()).getMaintenance();
+        if (run.getPendingCount() == 0) {
+            throw new RequestException(
+                    RequestError.of(ErrorKind.REFUSED, "nothing was changed", "no rolling update is in progress"));
+        }
+        Interruption interruption = how.apply(run);
+        SetMaintenanceRequest request = SetMaintenanceRequest.newBuilder()
+                .setContext(context)
+                .setMaintenance(interruption.next().toBuilder().setRevision(run.getRevision() + 1))
+                .build();
+        await(cluster.submit(RequestCodec.read(ClusterServiceGrpc.getSetMaintenanceMethod(), request)));
+        return interruption.effect();
     }
 
     private CompletionStage<GetBackupResponse> backup() {

@@ -1,12 +1,13 @@
 package io.drover.api;
 
+import static io.drover.api.AnswerThreads.await;
+
 import io.drover.proto.v1.EnsembleServiceGrpc;
 import io.drover.proto.v1.ForceEnsembleRequest;
 import io.drover.proto.v1.ForceEnsembleResponse;
 import io.drover.proto.v1.RequestContext;
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Serves the calls on the embedded ensemble, which need no coordinator. If this node's copy of the data is damaged or
@@ -48,31 +50,30 @@ public final class EnsembleServiceServer extends EnsembleServiceGrpc.EnsembleSer
     @Override
     public void forceEnsemble(ForceEnsembleRequest request, StreamObserver<ForceEnsembleResponse> out) {
         RequestContext context = request.getContext();
-        Observers.answer(request.getOnThisNode() ? own.apply(context) : onBestNode(context), out);
+        Observers.answer(
+                request.getOnThisNode() ? own.apply(context) : AnswerThreads.build(() -> onBestNode(context)), out);
     }
 
-    private CompletionStage<ForceEnsembleResponse> onBestNode(RequestContext context) {
-        RequestContext dryRun = context.toBuilder().setDryRun(true).build();
-        return preview(own, dryRun)
-                .thenCompose(mine -> mine.filter(found -> !found.preview().getAcceptsDamage())
-                                .isPresent()
-                        ? CompletableFuture.completedFuture(mine)
-                        : best(mine, dryRun))
-                .thenCompose(best -> context.getDryRun() && best.isPresent()
-                        ? CompletableFuture.completedFuture(best.get().preview())
-                        // Without a candidate, this node says why it cannot.
-                        : best.map(Candidate::node).orElse(own).apply(context));
+    private ForceEnsembleResponse onBestNode(RequestContext context) {
+        Optional<Candidate> best = best(context.toBuilder().setDryRun(true).build());
+        if (context.getDryRun() && best.isPresent()) {
+            return best.get().preview();
+        }
+        // Without a candidate, this node says why it cannot.
+        return await(best.map(Candidate::node).orElse(own).apply(context));
     }
 
-    /** Of equal copies, this node's own is taken. */
-    private CompletableFuture<Optional<Candidate>> best(Optional<Candidate> mine, RequestContext dryRun) {
-        List<CompletableFuture<Optional<Candidate>>> asked = new ArrayList<>();
-        asked.add(CompletableFuture.completedFuture(mine));
-        others.get().forEach(agent -> asked.add(preview(remote(agent), dryRun)));
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
-                .thenApply(_ -> asked.stream()
-                        .flatMap(answer -> answer.join().stream())
-                        .max(Comparator.comparing(Candidate::preview, BETTER)));
+    /** Returns this node if its copy is intact, and otherwise the node with the best copy. This node wins a tie. */
+    private Optional<Candidate> best(RequestContext dryRun) {
+        Optional<Candidate> mine = await(preview(own, dryRun));
+        if (mine.isPresent() && !mine.get().preview().getAcceptsDamage()) {
+            return mine;
+        }
+        List<CompletableFuture<Optional<Candidate>>> asked = others.get().stream()
+                .map(agent -> preview(remote(agent), dryRun))
+                .toList();
+        return Stream.concat(mine.stream(), asked.stream().flatMap(answer -> await(answer).stream()))
+                .max(Comparator.comparing(Candidate::preview, BETTER));
     }
 
     private static CompletableFuture<Optional<Candidate>> preview(Forcing node, RequestContext dryRun) {

@@ -1,9 +1,12 @@
 package io.drover.api;
 
+import static io.drover.api.AnswerThreads.await;
+
 import io.drover.api.history.HistoryQueries;
 import io.drover.engine.history.Incidents;
 import io.drover.model.event.Event;
 import io.drover.model.history.Incident;
+import io.drover.model.history.RecordedOutages;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetIncidentResponse;
@@ -15,7 +18,6 @@ import io.drover.proto.v1.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Gathers the events that {@link Incidents} needs. Any node can, also without a coordinator. */
@@ -37,7 +39,8 @@ final class IncidentQuery {
         this.events = events;
     }
 
-    CompletionStage<GetIncidentResponse> answer(GetIncidentRequest request, CompletionStage<GetStatusResponse> status) {
+    /** Returns the incidents of a period, and tells one of them in full. Blocks. */
+    GetIncidentResponse answer(GetIncidentRequest request, CompletionStage<GetStatusResponse> status) {
         Instant since = request.hasSince() ? Times.fromProto(request.getSince()) : Instant.MIN;
         Instant until = request.hasUntil() ? Times.fromProto(request.getUntil()) : Instant.MAX;
         ListEventsRequest.Builder warnings = ListEventsRequest.newBuilder().setLeastSeverity(Severity.SEVERITY_WARNING);
@@ -47,25 +50,19 @@ final class IncidentQuery {
             lost.setUntil(warnings.getUntil());
         }
         CompletionStage<ListEventsResponse> listed = list(warnings);
-        return history.hostOutages(lost.build())
-                .thenCompose(outages -> listed.thenCompose(found -> {
-                    GetIncidentResponse.Builder answer =
-                            GetIncidentResponse.newBuilder().addAllSilentNodes(found.getSilentNodesList());
-                    List<Incident> incidents = Incidents.find(read(found), outages).stream()
-                            .filter(each -> Incidents.overlaps(each, since, until))
-                            .toList();
-                    incidents.stream()
-                            .limit(LISTED_MAX)
-                            .map(IncidentResponses::line)
-                            .forEach(answer::addPast);
-                    return incidents.stream()
-                            .filter(each ->
-                                    request.getId().isEmpty() || each.ids().contains(request.getId()))
-                            .findFirst()
-                            .map(incident -> tell(incident, status).thenApply(answer::setIncident))
-                            .orElseGet(() -> CompletableFuture.completedStage(answer))
-                            .thenCombine(status, IncidentQuery::withAbsentNodes);
-                }));
+        RecordedOutages outages = await(history.hostOutages(lost.build()));
+        ListEventsResponse found = await(listed);
+        List<Incident> incidents = Incidents.find(read(found), outages).stream()
+                .filter(each -> Incidents.overlaps(each, since, until))
+                .toList();
+        GetIncidentResponse.Builder answer =
+                GetIncidentResponse.newBuilder().addAllSilentNodes(found.getSilentNodesList());
+        incidents.stream().limit(LISTED_MAX).map(IncidentResponses::line).forEach(answer::addPast);
+        incidents.stream()
+                .filter(each -> request.getId().isEmpty() || each.ids().contains(request.getId()))
+                .findFirst()
+                .ifPresent(told -> answer.setIncident(IncidentResponses.of(told, eventsAround(told), await(status))));
+        return withAbsentNodes(answer, await(status));
     }
 
     private static List<Event> read(ListEventsResponse found) {
@@ -82,12 +79,10 @@ final class IncidentQuery {
         return answer.build();
     }
 
-    private CompletionStage<io.drover.proto.v1.Incident> tell(
-            Incident incident, CompletionStage<GetStatusResponse> status) {
-        return list(ListEventsRequest.newBuilder()
-                        .setSince(Times.toProto(Incidents.began(incident)))
-                        .setUntil(Times.toProto(Incidents.lastFailure(incident).plus(AFTERMATH))))
-                .thenCombine(status, (all, now) -> IncidentResponses.of(incident, read(all), now));
+    private List<Event> eventsAround(Incident incident) {
+        return read(await(list(ListEventsRequest.newBuilder()
+                .setSince(Times.toProto(Incidents.began(incident)))
+                .setUntil(Times.toProto(Incidents.lastFailure(incident).plus(AFTERMATH))))));
     }
 
     private CompletionStage<ListEventsResponse> list(ListEventsRequest.Builder request) {

@@ -1,12 +1,13 @@
 package io.drover.api;
 
+import static io.drover.api.AnswerThreads.await;
+
 import io.drover.codec.PolicyCodec;
 import io.drover.engine.coordinator.requests.Adoption;
 import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.engine.coordinator.requests.RoleAdoption;
 import io.drover.engine.coordinator.requests.RolePolicies;
 import io.drover.engine.coordinator.status.QuorumView;
-import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.VmId;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
@@ -15,10 +16,10 @@ import io.drover.model.settings.AffinityRule;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.WindowsRole;
+import io.drover.node.port.Failures;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
-import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetRoleOwnersRequest;
 import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.RemoveRoleRequest;
@@ -27,14 +28,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
  * Adopts one role from a Windows failover cluster. The role's policies are stored first, because removing the role
  * deletes them. The VM is only monitored until the role is gone, so it never has two managers, even if the adoption
- * is interrupted.
+ * is interrupted. Blocks its thread.
  */
 final class RoleAdoptionRunner {
     private final ClusterAccess cluster;
@@ -55,75 +55,61 @@ final class RoleAdoptionRunner {
     }
 
     /** Adds the VM through {@code add}, then its rules, and then removes the role. */
-    CompletionStage<AddVmResponse> run(
-            RequestContext context, Function<Adoption.Add, CompletionStage<AddVmResponse>> add) {
-        return owners().thenCompose(owners -> cluster.withView(view -> allowed(view, owners)))
-                .thenCompose(owners -> add.apply(policies.appliedTo(plan.add(), owners)))
-                .thenCompose(added -> addRules(context)
-                        .thenCompose(done -> removeRole(context))
-                        .thenApply(done -> added.toBuilder().addAllNotes(notes).build()));
+    AddVmResponse run(RequestContext context, Function<Adoption.Add, AddVmResponse> add) {
+        WindowsRole.Owners owners = owners();
+        Optional<RequestError> refusal = await(cluster.withView(view ->
+                RoleAdoption.refusal(view, plan, found, owners, QuorumView.survives(view, Set.of(plan.node())))));
+        if (refusal.isPresent()) {
+            throw new RequestException(refusal.get());
+        }
+        AddVmResponse added = add.apply(policies.appliedTo(plan.add(), owners));
+        plan.role().antiAffinityClasses().forEach(group -> addRule(context, group));
+        removeRole(context);
+        return added.toBuilder().addAllNotes(notes).build();
     }
 
-    private WindowsRole.Owners allowed(ClusterView view, WindowsRole.Owners owners) {
-        RoleAdoption.refusal(view, plan, found, owners, QuorumView.survives(view, Set.of(plan.node())))
-                .ifPresent(refusal -> {
-                    throw new RequestException(refusal);
-                });
-        return owners;
-    }
-
-    private CompletionStage<WindowsRole.Owners> owners() {
+    private WindowsRole.Owners owners() {
         GetRoleOwnersRequest question =
                 GetRoleOwnersRequest.newBuilder().setRole(plan.role().name()).build();
-        return discovery
-                .call(plan.node(), InventoryServiceGrpc.getGetRoleOwnersMethod(), question)
-                .handle((owners, failure) -> {
-                    if (failure != null) {
-                        throw new RequestException(RequestError.of(
-                                ErrorKind.FAILED,
-                                "VM '" + vm.id() + "' is not added",
-                                "its owners cannot be read: " + VmDiscovery.why(failure),
-                                "drover host smoke-test"));
-                    }
-                    return new WindowsRole.Owners(
-                            owners.getPreferredList(),
-                            owners.getPossibleList(),
-                            owners.getResourcesList().stream()
-                                    .map(each -> new WindowsRole.Resource(
-                                            each.getName(), each.getType(), each.getHypervisorId()))
-                                    .toList());
-                });
-    }
-
-    private CompletionStage<?> addRules(RequestContext context) {
-        CompletionStage<?> done = CompletableFuture.completedStage(context);
-        for (String group : plan.role().antiAffinityClasses()) {
-            done = done.thenCompose(before -> cluster.config()).thenCompose(config -> addRule(context, config, group));
+        try {
+            var owners = await(discovery.call(plan.node(), InventoryServiceGrpc.getGetRoleOwnersMethod(), question));
+            return new WindowsRole.Owners(
+                    owners.getPreferredList(),
+                    owners.getPossibleList(),
+                    owners.getResourcesList().stream()
+                            .map(each ->
+                                    new WindowsRole.Resource(each.getName(), each.getType(), each.getHypervisorId()))
+                            .toList());
+        } catch (CompletionException e) {
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
+                    "VM '" + vm.id() + "' is not added",
+                    "its owners cannot be read: " + VmDiscovery.why(e),
+                    "drover host smoke-test"));
         }
-        return done;
     }
 
-    private CompletionStage<?> addRule(RequestContext context, GetConfigResponse config, String group) {
-        List<AffinityRule> stored = config.getRulesList().stream()
+    private void addRule(RequestContext context, String group) {
+        List<AffinityRule> stored = await(cluster.config()).getRulesList().stream()
                 .map(known -> PolicyCodec.fromProto(known.getRule()))
                 .toList();
         Optional<AffinityRule> rule = policies.rule(group, stored);
         if (rule.isEmpty()) {
-            return CompletableFuture.completedStage(group);
+            return;
         }
         List<VmId> members = rule.get().vms();
         AddRuleRequest.Builder request = AddRuleRequest.newBuilder()
                 .setContext(context.toBuilder().clearRequestId())
                 .setRule(PolicyCodec.toProto(rule.get()));
-        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getAddRuleMethod(), request.build()))
-                .handle((done, failure) -> {
-                    if (failure != null) {
-                        throw staysRole(
-                                "no rule keeps " + Summaries.names(members) + " apart: " + failure.getMessage(),
-                                "drover vm remove " + vm.id().argument() + ", and add it again");
-                    }
-                    return notes.add("rule " + rule.get().name() + " keeps " + Summaries.names(members) + " apart");
-                });
+        try {
+            await(cluster.submit(RequestCodec.read(ClusterServiceGrpc.getAddRuleMethod(), request.build())));
+        } catch (CompletionException e) {
+            throw staysRole(
+                    "no rule keeps " + Summaries.names(members) + " apart: "
+                            + Failures.cause(e).getMessage(),
+                    "drover vm remove " + vm.id().argument() + ", and add it again");
+        }
+        notes.add("rule " + rule.get().name() + " keeps " + Summaries.names(members) + " apart");
     }
 
     private RequestException staysRole(String why, String remedy) {
@@ -134,26 +120,21 @@ final class RoleAdoptionRunner {
                 remedy));
     }
 
-    private CompletionStage<?> removeRole(RequestContext context) {
+    private void removeRole(RequestContext context) {
         String role = plan.role().name();
         if (context.getDryRun()) {
-            return CompletableFuture.completedStage(
-                    notes.add("its role '" + role + "' would be removed from the Windows cluster"));
+            notes.add("its role '" + role + "' would be removed from the Windows cluster");
+            return;
         }
-        return discovery
-                .call(
-                        plan.node(),
-                        InventoryServiceGrpc.getRemoveRoleMethod(),
-                        RemoveRoleRequest.newBuilder().setRole(role).build())
-                .handle((done, failure) -> {
-                    if (failure != null) {
-                        throw staysRole(
-                                "the Windows cluster has not removed the role: " + VmDiscovery.why(failure),
-                                "run on " + vm.traits().host() + ": Remove-ClusterGroup -Name '"
-                                        + role.replace("'", "''") + "' -RemoveResources");
-                    }
-                    return notes.add(
-                            "its role is removed from the Windows cluster; Drover adopts the VM within seconds");
-                });
+        RemoveRoleRequest request = RemoveRoleRequest.newBuilder().setRole(role).build();
+        try {
+            await(discovery.call(plan.node(), InventoryServiceGrpc.getRemoveRoleMethod(), request));
+        } catch (CompletionException e) {
+            throw staysRole(
+                    "the Windows cluster has not removed the role: " + VmDiscovery.why(e),
+                    "run on " + vm.traits().host() + ": Remove-ClusterGroup -Name '" + role.replace("'", "''")
+                            + "' -RemoveResources");
+        }
+        notes.add("its role is removed from the Windows cluster; Drover adopts the VM within seconds");
     }
 }

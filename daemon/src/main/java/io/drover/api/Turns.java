@@ -33,7 +33,7 @@ public final class Turns {
                 .whenComplete((value, failure) -> leave());
     }
 
-    /** Like {@link #next}, for an answer that is complete when the supplier returns. */
+    /** Like {@link #next}, for an answer that is complete when the supplier returns. The supplier may block. */
     public <T> CompletionStage<T> compute(Supplier<T> answer) {
         return next(() -> CompletableFuture.completedStage(answer.get()));
     }

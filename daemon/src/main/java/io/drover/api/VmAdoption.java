@@ -1,7 +1,10 @@
 package io.drover.api;
 
+import static io.drover.api.AnswerThreads.await;
+
 import io.drover.engine.coordinator.requests.Adoption;
 import io.drover.engine.coordinator.requests.AskedVm;
+import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
@@ -19,10 +22,11 @@ final class VmAdoption {
 
     CompletionStage<AddVmResponse> add(AddVmRequest request) {
         AskedVm asked = AdoptionCodec.fromProto(request);
-        if (!asked.needsDiscovery()) {
-            return submit(Adoption.asAsked(asked));
-        }
-        return discovery.lookFor(asked.name()).thenCompose(found -> {
+        return AnswerThreads.build(() -> {
+            if (!asked.needsDiscovery()) {
+                return submit(Adoption.asAsked(asked));
+            }
+            Discovery found = await(discovery.lookFor(asked.name()));
             Adoption.Outcome outcome = Adoption.of(asked, found);
             return outcome instanceof Adoption.AdoptRole role
                     ? new RoleAdoptionRunner(cluster, discovery, role, found).run(request.getContext(), this::submit)
@@ -30,17 +34,14 @@ final class VmAdoption {
         });
     }
 
-    private CompletionStage<AddVmResponse> submit(Adoption.Outcome outcome) {
+    private AddVmResponse submit(Adoption.Outcome outcome) {
         if (outcome instanceof Adoption.Refused refused) {
             throw new RequestException(refused.error());
         }
         Adoption.Add add = (Adoption.Add) outcome;
-        return cluster.submit(add.request())
-                .thenCompose(done -> cluster.vm(add.request().spec().id().value()))
-                .thenApply(vm -> {
-                    AddVmResponse.Builder response = AddVmResponse.newBuilder().addAllNotes(add.notes());
-                    vm.ifPresent(response::setVm);
-                    return response.build();
-                });
+        await(cluster.submit(add.request()));
+        AddVmResponse.Builder response = AddVmResponse.newBuilder().addAllNotes(add.notes());
+        await(cluster.vm(add.request().spec().id().value())).ifPresent(response::setVm);
+        return response.build();
     }
 }

@@ -1,5 +1,7 @@
 package io.drover.api;
 
+import static io.drover.api.AnswerThreads.await;
+
 import io.drover.api.ClusterAccess.Submitted;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
@@ -13,12 +15,11 @@ import io.drover.proto.v1.Objection;
 import io.drover.proto.v1.Plan;
 import io.drover.proto.v1.PlannedMove;
 import io.drover.proto.v1.Severity;
+import io.drover.proto.v1.VmStatus;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /**
  * Handles VM move requests on the coordinator. The plan is made without consulting the hosts. They check it afterwards,
@@ -33,23 +34,21 @@ final class VmMoves {
 
     /** Plans or starts a move. An invalid request fails the stage with a {@link RequestException}. */
     CompletionStage<MigrateVmResponse> migrate(MigrateVmRequest typed) {
-        // Plans and the hosts' reports use the cluster's spelling of the name.
-        return cluster.vm(typed.getVm())
-                .thenCompose(found -> resolved(
-                        found.map(vm -> typed.toBuilder().setVm(vm.getName()).build())
-                                .orElse(typed)));
+        return AnswerThreads.build(() -> {
+            // Plans and the hosts' reports use the cluster's spelling of the name.
+            String name =
+                    await(cluster.vm(typed.getVm())).map(VmStatus::getName).orElse(typed.getVm());
+            MigrateVmRequest request = typed.toBuilder().setVm(name).build();
+            if (request.getAutomatic()) {
+                return automatic(request);
+            }
+            Submitted submitted = submit(request);
+            return request.getContext().getDryRun() ? asked(request, submitted) : answer(submitted);
+        });
     }
 
-    private CompletionStage<MigrateVmResponse> resolved(MigrateVmRequest request) {
-        if (request.getAutomatic()) {
-            return automatic(request);
-        }
-        CompletionStage<Submitted> submitted =
-                cluster.submit(RequestCodec.read(ClusterServiceGrpc.getMigrateVmMethod(), request));
-        if (!request.getContext().getDryRun()) {
-            return submitted.thenApply(VmMoves::answer);
-        }
-        return submitted.thenCompose(planned -> asked(request, planned));
+    private Submitted submit(MigrateVmRequest request) {
+        return await(cluster.submit(RequestCodec.read(ClusterServiceGrpc.getMigrateVmMethod(), request)));
     }
 
     static MigrateVmResponse answer(Submitted submitted) {
@@ -61,69 +60,58 @@ final class VmMoves {
     }
 
     /** Adds the hosts' report to a plan. */
-    private CompletionStage<MigrateVmResponse> asked(MigrateVmRequest request, Submitted planned) {
-        MigrateVmResponse answer = answer(planned);
-        return CompatibilityReports.of(answer.getPlan(), request, cluster::agent)
-                .thenApply(report -> report.map(
-                                each -> answer.toBuilder().setReport(each).build())
-                        .orElse(answer));
+    private MigrateVmResponse asked(MigrateVmRequest request, Submitted planned) {
+        MigrateVmResponse.Builder answer = answer(planned).toBuilder();
+        await(CompatibilityReports.of(answer.getPlan(), request, cluster::agent))
+                .ifPresent(answer::setReport);
+        return answer.build();
     }
 
-    private CompletionStage<MigrateVmResponse> automatic(MigrateVmRequest request) {
+    /** Migrates live if neither the records nor the hosts object, and otherwise in the way that the operator permits. */
+    private MigrateVmResponse automatic(MigrateVmRequest request) {
         MigrateVmRequest.Builder live = as(request, MoveKind.MOVE_KIND_LIVE);
         live.getContextBuilder().setDryRun(true);
         MigrateVmRequest question = live.build();
-        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getMigrateVmMethod(), question))
-                .<CompletionStage<MigrateVmResponse>>handle((planned, failure) ->
-                        failure == null ? planned(request, question, planned) : unplanned(request, failure))
-                .thenCompose(Function.identity());
+        Submitted planned;
+        try {
+            planned = submit(question);
+        } catch (CompletionException e) {
+            // The records already rule out a live migration, so the hosts need not be asked.
+            if (e.getCause() instanceof RequestException refused
+                    && refused.problem().kind() == ErrorKind.REFUSED
+                    && isPermitted(request)) {
+                return otherwise(request, refused.problem().why());
+            }
+            throw e;
+        }
+        // An operation means this is a retry of an already decided request whose answer was lost.
+        return planned.operation().isPresent() ? answer(planned) : decided(request, question, asked(question, planned));
     }
 
     private static MigrateVmRequest.Builder as(MigrateVmRequest request, MoveKind kind) {
         return request.toBuilder().setAutomatic(false).setKind(kind);
     }
 
-    /** The records already rule out a live migration, so the hosts need not be asked. */
-    private CompletionStage<MigrateVmResponse> unplanned(MigrateVmRequest request, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof RequestException refused
-                        && refused.problem().kind() == ErrorKind.REFUSED
-                        && isPermitted(request)
-                ? otherwise(request, refused.problem().why())
-                : CompletableFuture.failedFuture(cause);
-    }
-
     private static boolean isPermitted(MigrateVmRequest request) {
         return request.getOtherwise() != MoveKind.MOVE_KIND_UNSPECIFIED;
     }
 
-    private CompletionStage<MigrateVmResponse> planned(
-            MigrateVmRequest request, MigrateVmRequest question, Submitted planned) {
-        // An operation means this is a retry of an already decided request whose answer was lost.
-        return planned.operation().isPresent()
-                ? CompletableFuture.completedFuture(answer(planned))
-                : asked(question, planned).thenCompose(said -> decided(request, question, said));
-    }
-
-    private CompletionStage<MigrateVmResponse> decided(
-            MigrateVmRequest request, MigrateVmRequest question, MigrateVmResponse said) {
+    private MigrateVmResponse decided(MigrateVmRequest request, MigrateVmRequest question, MigrateVmResponse said) {
         List<Objection> objections = objections(request.getVm(), said.getReport());
         if (!objections.isEmpty() && isPermitted(request)) {
             return otherwise(request, objections.get(0).getText());
         }
         if (request.getContext().getDryRun()) {
-            return CompletableFuture.completedFuture(said);
+            return said;
         }
         if (!objections.isEmpty()) {
-            return CompletableFuture.failedFuture(refused(request.getVm(), objections));
+            throw refused(request.getVm(), objections);
         }
         MigrateVmRequest.Builder live = question.toBuilder();
         live.getContextBuilder().setDryRun(false);
         // The hosts were asked about this target.
         targetOf(request.getVm(), said.getPlan()).ifPresent(live::setTarget);
-        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getMigrateVmMethod(), live.build()))
-                .thenApply(VmMoves::answer);
+        return answer(submit(live.build()));
     }
 
     /** Returns the objections that would make a VM's move fail, in the order reported. */
@@ -154,15 +142,12 @@ final class VmMoves {
     }
 
     /** Uses the operator's fallback kind of move, and notes in the plan why it is not live. */
-    private CompletionStage<MigrateVmResponse> otherwise(MigrateVmRequest request, String why) {
-        MigrateVmRequest next = as(request, request.getOtherwise()).build();
-        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getMigrateVmMethod(), next))
-                .thenApply(submitted -> {
-                    MigrateVmResponse.Builder answer = answer(submitted).toBuilder();
-                    answer.getPlanBuilder().getMovesBuilderList().stream()
-                            .filter(move -> move.getVm().equals(request.getVm()))
-                            .forEach(move -> move.setReason(move.getReason() + "; not live: " + why));
-                    return answer.build();
-                });
+    private MigrateVmResponse otherwise(MigrateVmRequest request, String why) {
+        MigrateVmResponse.Builder answer =
+                answer(submit(as(request, request.getOtherwise()).build())).toBuilder();
+        answer.getPlanBuilder().getMovesBuilderList().stream()
+                .filter(move -> move.getVm().equals(request.getVm()))
+                .forEach(move -> move.setReason(move.getReason() + "; not live: " + why));
+        return answer.build();
     }
 }
