@@ -2,6 +2,8 @@ package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.report.GuestWait;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.PlannedFailover.Stage;
@@ -44,8 +46,18 @@ final class PlannedFailoverWaits {
                                 .underWay()
                                 .filter(its -> its.stage() == Stage.CHECKING || its.stage() == Stage.SYNCHRONIZING)
                                 .isPresent()
+                        && !awaitsItsDependencies(round, other)
                         && StartOrder.dependencies(round.view(), other.spec()).contains(vm.id()))
                 .findFirst()
                 .map(other -> other.id() + ", which starts after it, to shut down");
+    }
+
+    /** Returns whether a VM cannot start before those that it starts after have moved, so they must not wait for it. */
+    private static boolean awaitsItsDependencies(Round round, VmRecord vm) {
+        return vm.phase()
+                .node()
+                .flatMap(host -> Reports.guest(round.view(), vm.id(), host))
+                .filter(guest -> guest.awaited().kind() == GuestWait.Kind.DEPENDENCIES)
+                .isPresent();
     }
 }
