@@ -137,10 +137,10 @@ public final class HistoryCodec {
                 .setEnd(run.end().map(OutageCause::label).orElse(""))
                 .setHost(run.host())
                 .setGuestId(run.guestId())
-                .setDefinition(run.definition())
-                .setWasOff(run.wasOff());
+                .setDefinition(run.definition());
         run.bootedAt().map(Times::toProto).ifPresent(message::setBootedAt);
         run.earliestStart().map(Times::toProto).ifPresent(message::setEarliestStart);
+        run.offSince().map(Times::toProto).ifPresent(message::setOffSince);
         return message.build();
     }
 
@@ -155,7 +155,7 @@ public final class HistoryCodec {
                 message.getDefinition(),
                 time(message.hasBootedAt(), message.getBootedAt()),
                 time(message.hasEarliestStart(), message.getEarliestStart()),
-                message.getWasOff());
+                time(message.hasOffSince(), message.getOffSince()));
     }
 
     private static io.drover.proto.v1.LostGuest toProto(LostGuest loss) {

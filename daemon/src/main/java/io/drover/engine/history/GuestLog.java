@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,9 @@ public final class GuestLog {
     private final Map<VmId, GuestRun> running = new LinkedHashMap<>();
     private final Deque<LostGuest> losses = new ArrayDeque<>();
     private Map<VmId, GuestStatus> polledGuests = Map.of();
+
+    /** Since when each poll, without a gap, has found a guest off. */
+    private final Map<VmId, Instant> offSince = new HashMap<>();
 
     /** The roles that were active here when the host last took part in its Windows cluster. */
     private Set<VmId> activeRoles = Set.of();
@@ -149,11 +153,24 @@ public final class GuestLog {
             }
         }
         Optional<Instant> earliestStart = hasGap ? Optional.of(boot.orElse(polledAt)) : Optional.empty();
+        if (hasGap) {
+            offSince.clear();
+        }
         poll.guests().keySet().stream().filter(poll::isWorking).forEach(vm -> follow(vm, poll, earliestStart));
+        noteThoseOff(poll);
         isFirstPoll = false;
         polledBootId = bootId;
         polledGuests = poll.guests();
         extendTo(poll.at());
+    }
+
+    private void noteThoseOff(GuestPoll poll) {
+        Set<VmId> off = poll.guests().entrySet().stream()
+                .filter(each -> each.getValue().state() == GuestState.OFF)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        offSince.keySet().retainAll(off);
+        off.forEach(vm -> offSince.putIfAbsent(vm, poll.at()));
     }
 
     /** A guest that is found down on a host that has gone on running may have worked until just before. */
@@ -161,7 +178,7 @@ public final class GuestLog {
         boolean isFoundDown = cause != OutageCause.UNSEEN && cause != OutageCause.HOST_LOST;
         GuestRun lastMoment = Objects.requireNonNull(running.get(vm))
                 .withEarliestStart(Optional.empty())
-                .withWasOff(false)
+                .withOffSince(Optional.empty())
                 .withSince(foundAt.minusMillis(1))
                 .withUntil(foundAt)
                 .withEnd(Optional.of(cause));
@@ -183,10 +200,10 @@ public final class GuestLog {
                             ? run.withGuestId("").withDefinition("")
                             : run);
         } else if (isIdentified || (!guest.hypervisorId().isEmpty() && !guest.isReplica())) {
-            GuestStatus before = polledGuests.get(vm);
+
             GuestRun run = GuestRun.of(vm.value(), "", poll.at(), poll.at())
                     .withEarliestStart(earliestStart)
-                    .withWasOff(earliestStart.isEmpty() && before != null && before.state() == GuestState.OFF);
+                    .withOffSince(Optional.ofNullable(offSince.get(vm)));
             running.put(
                     vm,
                     isIdentified ? run : run.withGuestId(guest.hypervisorId()).withDefinition(guest.definition()));

@@ -258,7 +258,7 @@ final class LapseTracker {
 
     private void lacks(VmRecord vm, ClusterView view, OutageCause shown, Instant now) {
         boolean mayBeBlackout = (shown == OutageCause.NOT_STARTED || shown == OutageCause.PAUSED)
-                && !isFirstPoll()
+                && (!isFirstPoll() || vm.phase() instanceof Phase.Migrating)
                 && lapse.filter(open -> open.cause != OutageCause.UNSEEN).isEmpty()
                 && mayBeOutOfStep(view, now);
         OutageCause found = mayBeBlackout ? OutageCause.UNSEEN : shown;

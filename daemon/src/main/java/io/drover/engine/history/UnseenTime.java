@@ -7,7 +7,6 @@ import io.drover.model.history.LostGuest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -51,8 +50,8 @@ final class UnseenTime {
     /** How early each run that was found after a time without polls may have begun, by its first poll. */
     private final Map<Instant, Instant> earliestStarts = new HashMap<>();
 
-    /** The starts of the runs whose hosts had seen the guest off just before. */
-    private final Set<Instant> coldStarts = new HashSet<>();
+    /** Since when a host had seen the guest off, by the start of the run that followed there. */
+    private final Map<Instant, Instant> offSince = new HashMap<>();
 
     /** Why a VM was down until a start that a coordinator heard of late, by the time of that start. */
     private final Map<Instant, DownReason> downUntilStart = new HashMap<>();
@@ -78,9 +77,7 @@ final class UnseenTime {
             (run.mayBeOfCopy() ? doubtful : running).put(run.since(), end, true);
             run.earliestStart().ifPresent(start -> earliestStarts.put(run.since(), start));
             starts.put(run.since(), run.host());
-            if (run.wasOff()) {
-                coldStarts.add(run.since());
-            }
+            run.offSince().filter(_ -> !run.mayBeOfCopy()).ifPresent(since -> offSince.put(run.since(), since));
             if (run.end().isPresent() && !run.mayBeOfCopy() && !isOfLeftover(run, runs)) {
                 byEnd.put(end, run);
             }
@@ -155,7 +152,19 @@ final class UnseenTime {
             down.remove(gap.from(), start);
         }
         Instant mayHaveStartedAt = TimeOrder.earlier(end, earliestStarts.getOrDefault(gap.to(), end));
-        outage.ifPresent(found -> down.put(start, isHostLost(found) ? end : mayHaveStartedAt, found));
+        outage.ifPresentOrElse(
+                found -> down.put(start, isHostLost(found) ? end : mayHaveStartedAt, found),
+                () -> run.ifPresent(last -> countTimeSeenOff(gap, last)));
+    }
+
+    /** Counts the time in which a guest's next host saw it off, although its last host only saw it disappear. */
+    private void countTimeSeenOff(PeriodMap.Part<DownReason> gap, GuestRun last) {
+        Optional.ofNullable(offSince.get(gap.to()))
+                // A registration that was off during the last run is a stale one, and shows nothing.
+                .filter(since -> since.isAfter(last.until()) && !last.host().equals(starts.get(gap.to())))
+                .map(since -> TimeOrder.later(since, gap.from()))
+                .filter(since -> since.plus(Watcher.GAP_MAX).isBefore(gap.to()))
+                .ifPresent(since -> down.put(since, gap.to(), new DownReason(OutageCause.NOT_STARTED, last.host())));
     }
 
     /** Returns how long a host is known to have outlived its last report in a gap. */
@@ -212,7 +221,7 @@ final class UnseenTime {
      */
     private boolean mayHaveMigrated(PeriodMap.Part<DownReason> gap, DownReason reported) {
         return LIKE_A_MIGRATION.contains(reported.cause())
-                && !coldStarts.contains(gap.to())
+                && !offSince.containsKey(gap.to())
                 && !downUntilStart.containsKey(gap.to())
                 && !earliestStarts.containsKey(gap.to())
                 && !starts.getOrDefault(gap.to(), reported.host()).equals(reported.host())

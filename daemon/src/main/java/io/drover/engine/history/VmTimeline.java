@@ -42,11 +42,14 @@ public final class VmTimeline {
     VmTimeline(List<VmHistory.Entry> entries, List<PeriodMap.Part<DownReason>> gaps) {
         ReportedRuns runs = new ReportedRuns();
         gaps.forEach(gap -> down.put(gap.from(), gap.to(), gap.value()));
+        Instant addedAt = Instant.MIN;
         for (int i = 0; i < entries.size(); i++) {
             VmHistory.Entry entry = entries.get(i);
             boolean isContinued = i + 1 < entries.size() && entries.get(i + 1).continues(entry);
             switch (entry.fact()) {
-                case GuestRun run -> runs.add(run, entry.since(), entry.until());
+                case GuestRun run ->
+                    runs.add(entry.until().isBefore(addedAt) ? ofEarlierStay(run) : run, entry.since(), entry.until());
+                case VmFact.Membership.ADDED -> addedAt = entry.since();
                 case DecidedFailover failover -> add(failover.withAt(entry.since()));
                 case LostGuest loss -> {
                     losses.add(loss.withAt(entry.since()));
@@ -67,6 +70,11 @@ public final class VmTimeline {
         return signsOfLife.tailMap(failover.at().minus(UNREPORTED)).entrySet().stream()
                 .anyMatch(sign -> sign.getValue().equals(failover.host())
                         && down.gaps(failover.at(), sign.getKey()).isEmpty());
+    }
+
+    /** Returns a run that became known only after the VM was added again. Its guest may have outlasted the removal. */
+    private static GuestRun ofEarlierStay(GuestRun run) {
+        return run.withEnd(run.end().map(_ -> OutageCause.UNSEEN));
     }
 
     /** Keeps the first copy of a failover. Each new coordinator copies it again, with another offset of the clocks. */
@@ -109,7 +117,7 @@ public final class VmTimeline {
         aligned.stream().filter(run -> !run.mayBeOfCopy()).forEach(run -> returns.putIfAbsent(run.since(), run.host()));
         runs.addAll(aligned);
         new UnseenTime(down, losses, signsOfLife, runs).resolve();
-        logged.stream().filter(run -> hasOutlastedSilence(run, logged)).forEach(this::doubtFence);
+        logged.stream().filter(run -> hasOutlastedSilence(run, logged)).forEach(this::doubtLoss);
         bridgeMoments(realReturns);
         separateFlickers(logged);
     }
@@ -130,16 +138,23 @@ public final class VmTimeline {
                 .isPresent();
     }
 
-    /** A fence is no evidence for an outage that ends because its host finds that the guest has escaped it. */
-    private void doubtFence(GuestRun escaped) {
-        if (failovers.stream().anyMatch(failover -> failover.host().equals(escaped.host()))) {
-            DownReason fenced = new DownReason(OutageCause.HOST_LOST, escaped.host());
-            down.parts().stream()
-                    .filter(part -> part.value().equals(fenced))
-                    .filter(part ->
-                            Duration.between(part.to(), escaped.since()).abs().compareTo(UNREPORTED) < 0)
-                    .forEach(part -> down.put(part.from(), part.to(), DownReason.UNKNOWN));
-        }
+    /** Makes unknown time of a lost host's outage that ends because a host finds its guest still working. */
+    private void doubtLoss(GuestRun found) {
+        down.parts().stream()
+                .filter(part -> part.value().cause() == OutageCause.HOST_LOST)
+                .filter(part -> Duration.between(part.to(), found.since()).abs().compareTo(UNREPORTED) < 0)
+                .filter(part -> restsOnNoStop(part, found.host()))
+                .forEach(part -> down.put(part.from(), part.to(), DownReason.UNKNOWN));
+    }
+
+    /** Returns whether an outage rests only on a fence that the guest has escaped, or on another host's earlier loss. */
+    private boolean restsOnNoStop(PeriodMap.Part<DownReason> outage, String workingOn) {
+        String blamed = outage.value().host();
+        return blamed.equals(workingOn)
+                ? failovers.stream().anyMatch(failover -> failover.host().equals(blamed))
+                : losses.stream()
+                        .noneMatch(
+                                loss -> loss.host().equals(blamed) && loss.at().isAfter(outage.from()));
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param definition with that identifier, and only in the host's own log: the path of the guest's configuration
  * @param bootedAt the host's boot, if the guest was found running after it
  * @param earliestStart how early the guest may have started, if it was found running after a time without polls
- * @param wasOff whether the poll before this run found the guest off here, so that the guest has not arrived live
+ * @param offSince since when the host had seen the guest off, if it did until this run; such a guest has not arrived live
  */
 @RecordBuilder
 public record GuestRun(
@@ -28,12 +28,12 @@ public record GuestRun(
         String definition,
         Optional<Instant> bootedAt,
         Optional<Instant> earliestStart,
-        boolean wasOff)
+        Optional<Instant> offSince)
         implements VmFact, GuestRunBuilder.With {
     /** Creates a run of the VM itself that has not ended. */
     public static GuestRun of(String vm, String host, Instant since, Instant until) {
         return new GuestRun(
-                vm, since, until, Optional.empty(), host, "", "", Optional.empty(), Optional.empty(), false);
+                vm, since, until, Optional.empty(), host, "", "", Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public boolean mayBeOfCopy() {
@@ -52,6 +52,6 @@ public record GuestRun(
                 definition,
                 bootedAt.map(at -> at.plus(by)),
                 earliestStart.map(at -> at.plus(by)),
-                wasOff);
+                offSince.map(at -> at.plus(by)));
     }
 }

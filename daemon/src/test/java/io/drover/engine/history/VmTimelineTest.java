@@ -6,6 +6,7 @@ import io.drover.model.event.OutageCause;
 import io.drover.model.history.DecidedFailover;
 import io.drover.model.history.GuestRun;
 import io.drover.model.history.Lapse;
+import io.drover.model.history.LostGuest;
 import io.drover.model.history.VmFact;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class VmTimelineTest {
         assertThat(withoutCoordinator(90, 170).down().at(at(130))).contains(DownReason.UNKNOWN);
 
         entries.removeLast();
-        add(run("hv2").withWasOff(true), 160, 200);
+        add(run("hv2").withOffSince(Optional.of(at(159))), 160, 200);
         assertThat(withoutCoordinator(90, 170).down().at(at(130)))
                 .contains(new DownReason(OutageCause.HOST_LOST, "hv1"));
     }
@@ -75,5 +76,42 @@ class VmTimelineTest {
         assertThat(withoutCoordinator(35, 42).down().parts(at(44), at(72)))
                 .hasSize(1)
                 .isEqualTo(told);
+    }
+
+    @Test
+    void aGuestThatDisappearedIsDownWhileItsNextHostSeesItOff() {
+        add(run("hv1", OutageCause.UNSEEN), 0, 30);
+        add(run("hv2").withOffSince(Optional.of(at(45))), 140, 200);
+
+        PeriodMap<DownReason> down = withoutCoordinator(20, 150).down();
+
+        assertThat(down.at(at(40))).contains(DownReason.UNKNOWN);
+        assertThat(down.at(at(50))).contains(new DownReason(OutageCause.NOT_STARTED, "hv1"));
+    }
+
+    @Test
+    void aStaleRegistrationShowsNoOutage() {
+        add(run("hv1", OutageCause.UNSEEN), 0, 30);
+        add(run("hv2").withOffSince(Optional.of(at(10))), 140, 200);
+
+        assertThat(withoutCoordinator(20, 150).down().at(at(100))).contains(DownReason.UNKNOWN);
+    }
+
+    @Test
+    void anEarlierLossOfAnotherHostDoesNotExplainASilence() {
+        add(new LostGuest("", "hv1", Instant.EPOCH, Optional.empty()), 59, 59);
+        add(run("hv2", OutageCause.UNSEEN), 60, 66);
+        add(lapse(OutageCause.HOST_LOST, "hv1", "hv2"), 78.5, 78.8);
+        add(run("hv2").withEarliestStart(Optional.of(at(66))), 78.8, 100);
+
+        assertThat(withoutCoordinator(50, 78.5).down().at(at(70))).contains(DownReason.UNKNOWN);
+    }
+
+    @Test
+    void aLogThatComesOnlyAfterAVmIsAddedAgainProvesNoEarlierOutage() {
+        add(VmFact.Membership.ADDED, 106, 106);
+        add(run("hv1", OutageCause.HOST_LOST), 3, 8);
+
+        assertThat(withoutCoordinator(8, 98).down().at(at(12))).contains(DownReason.UNKNOWN);
     }
 }
