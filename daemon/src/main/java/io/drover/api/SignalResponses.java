@@ -3,10 +3,10 @@ package io.drover.api;
 import io.drover.engine.windows.Clearance;
 import io.drover.engine.windows.RoleFit;
 import io.drover.engine.windows.WindowsPicture;
+import io.drover.model.Finding;
 import io.drover.model.Grade;
 import io.drover.model.settings.Signal;
 import io.drover.model.text.Words;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.Ruling;
@@ -82,7 +82,7 @@ final class SignalResponses {
     static WindowsRuling toProto(Ruling ruling) {
         return WindowsRuling.newBuilder()
                 .setAnswer(ruling.grade().text())
-                .addAllReasons(ruling.reasons().stream().map(Concern::why).toList())
+                .addAllReasons(ruling.reasons().stream().map(Finding::text).toList())
                 .build();
     }
 

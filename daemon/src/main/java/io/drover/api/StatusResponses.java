@@ -31,6 +31,7 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.ReversalSteps;
 import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.UpdatedHost;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
@@ -46,7 +47,7 @@ import io.drover.model.remedy.Remedy;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.UpdateFacts;
-import io.drover.model.update.Shortfall;
+import io.drover.model.update.UpdateWait;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.StorageMove;
@@ -314,12 +315,12 @@ public final class StatusResponses {
 
     private static void fillUpdate(NodeStatus.Builder status, UpdatedHost updated) {
         boolean ownsPause = updated.host().record().isPausedByUpdate();
-        Optional<Shortfall> shortfall = HostAfterUpdate.shortfall(updated.view(), updated.host());
+        Optional<Finding<UpdateWait>> shortfall = HostAfterUpdate.shortfall(updated.view(), updated.host());
         if (ownsPause || updated.turn().isPresent() || shortfall.isPresent()) {
             var update = status.getRollingUpdateBuilder().setOwnsPause(ownsPause);
             updated.blockingVms().forEach(vm -> update.addBlockingVms(vm.value()));
             updated.hasRebooted().ifPresent(update::setRebooted);
-            shortfall.ifPresent(found -> update.setShortfall(found.why()).setShortfallIsFinal(found.isFinal()));
+            shortfall.ifPresent(found -> update.setShortfall(found.text()).setShortfallIsFinal(found.isLasting()));
         }
     }
 

@@ -20,6 +20,6 @@ public final class UpdateWording {
     static String futility(RoleFit pinned) {
         return "role " + pinned.role().name() + " would stay; for --immovable to stop it, run: "
                 + RemedyText.command(RoleObstacles.permitStop(pinned.role().vm()))
-                + pinned.concern().map(concern -> " (" + concern.why() + ")").orElse("");
+                + pinned.concern().map(concern -> " (" + concern.text() + ")").orElse("");
     }
 }

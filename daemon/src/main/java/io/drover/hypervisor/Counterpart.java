@@ -1,5 +1,6 @@
 package io.drover.hypervisor;
 
+import io.drover.model.Finding;
 import java.util.List;
 
 /** The target's hypervisor, reached through the agents when the source's cannot reach it directly. Thread-safe. */
@@ -22,5 +23,5 @@ public interface Counterpart {
      * @param guest the source hypervisor's description of the guest, from 1 byte to {@link #BYTES_MAX}
      * @throws HypervisorException if the target is unreachable or cannot parse the description
      */
-    List<Objection> compare(byte[] guest);
+    List<Finding<String>> compare(byte[] guest);
 }

@@ -1,7 +1,7 @@
 package io.drover.hypervisor;
 
+import io.drover.model.Finding;
 import io.drover.model.VmId;
-import io.drover.model.event.Severity;
 import io.drover.model.vm.StoragePlan;
 import java.util.List;
 
@@ -21,12 +21,12 @@ public interface FileMoveChecks {
         BOTH
     }
 
-    List<Objection> objections(VmId vm, StoragePlan plan, Part part);
+    List<Finding<String>> objections(VmId vm, StoragePlan plan, Part part);
 
     /** Throws {@link HypervisorException} for the first objection that blocks the move. */
     default void require(VmId vm, StoragePlan plan, Part part) {
-        for (Objection objection : objections(vm, plan, part)) {
-            if (objection.severity() == Severity.ERROR) {
+        for (Finding<String> objection : objections(vm, plan, part)) {
+            if (objection.rulesOut()) {
                 throw new HypervisorException(
                         HypervisorException.Kind.REFUSED,
                         "cannot move the files of VM '" + vm + "': " + objection.text(),

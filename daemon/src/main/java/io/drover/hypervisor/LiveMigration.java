@@ -1,5 +1,6 @@
 package io.drover.hypervisor;
 
+import io.drover.model.Finding;
 import io.drover.model.VmId;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
@@ -82,7 +83,7 @@ public interface LiveMigration {
      * @param within the time limit
      * @throws HypervisorException if the hypervisor is unreachable or does not answer in time
      */
-    List<Objection> check(
+    List<Finding<String>> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within);
 
     /**
@@ -92,7 +93,7 @@ public interface LiveMigration {
      * @throws HypervisorException with {@link HypervisorException.Kind#REFUSED} if this hypervisor cannot parse the
      *     description
      */
-    default List<Objection> compare(byte[] guest) {
+    default List<Finding<String>> compare(byte[] guest) {
         throw new HypervisorException(
                 HypervisorException.Kind.REFUSED,
                 "this hypervisor has no compatibility check",

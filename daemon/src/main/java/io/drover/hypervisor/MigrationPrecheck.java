@@ -1,5 +1,6 @@
 package io.drover.hypervisor;
 
+import io.drover.model.Finding;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.StoragePlan;
@@ -23,16 +24,16 @@ public final class MigrationPrecheck {
 
     /** See {@link LiveMigration#examine}. */
     public Reception examine(String endpoint, VmSpec vm, StoragePlan plan) {
-        List<Objection> objections = new ArrayList<>();
+        List<Finding<String>> objections = new ArrayList<>();
         state(vm)
                 .filter(state -> state != GuestState.OFF)
-                .ifPresent(state -> objections.add(Objection.blocking(
+                .ifPresent(state -> objections.add(Finding.defeating(
                         "ALREADY_THERE",
                         "VM '" + vm.id() + "' is " + state + " at the target already",
                         "stop or remove the copy that is there")));
         long free = host.load().memoryFree();
         if (vm.memory() > free) {
-            objections.add(Objection.blocking(
+            objections.add(Finding.defeating(
                     "NO_RESOURCES",
                     "VM '" + vm.id() + "' needs " + vm.memory() / MEBI + " MiB, the target has " + free / MEBI
                             + " MiB free",
@@ -43,32 +44,32 @@ public final class MigrationPrecheck {
     }
 
     /** See {@link LiveMigration#check}. */
-    public List<Objection> check(VmSpec vm, StoragePlan plan) {
-        List<Objection> objections = new ArrayList<>();
+    public List<Finding<String>> check(VmSpec vm, StoragePlan plan) {
+        List<Finding<String>> objections = new ArrayList<>();
         Optional<GuestStatus> guest = guest(vm);
         boolean isInMemory = guest.map(GuestStatus::state)
                 .filter(state -> state == GuestState.RUNNING || state == GuestState.PAUSED)
                 .isPresent();
         if (guest.isEmpty()) {
-            objections.add(Objection.blocking(
+            objections.add(Finding.defeating(
                     "NOT_FOUND", "VM '" + vm.id() + "' is not on this host", "look for it on the other hosts"));
         } else if (!isInMemory) {
-            objections.add(Objection.blocking(
+            objections.add(Finding.defeating(
                     "INVALID_STATE",
                     "VM '" + vm.id() + "' is " + guest.get().state(),
                     "only a running guest can be live migrated"));
         } else if (guest.get().isSending()) {
-            objections.add(Objection.blocking(
+            objections.add(Finding.defeating(
                     "INVALID_STATE", "VM '" + vm.id() + "' is being sent already", "wait for that to finish"));
         }
         files(vm, plan).ifPresent(objections::add);
         return List.copyOf(objections);
     }
 
-    private static Optional<Objection> files(VmSpec vm, StoragePlan plan) {
+    private static Optional<Finding<String>> files(VmSpec vm, StoragePlan plan) {
         return plan.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Objection.blocking(
+                : Optional.of(Finding.defeating(
                         "UNSUPPORTED",
                         "the files of VM '" + vm.id() + "' are not moved: this hypervisor does not move files",
                         "move it without --with-storage and --disk"));

@@ -1,5 +1,6 @@
 package io.drover.hypervisor;
 
+import io.drover.model.Finding;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.HostPath;
 import java.util.List;
@@ -28,7 +29,7 @@ public record MoveTargets(List<HostPath> ownFolders, List<HostPath> localFolder,
             List<HostPath> dataFolders,
             Optional<HostPath> temporaryFolder) {}
 
-    public Optional<Objection> objection(Target target) {
+    public Optional<Finding<String>> objection(Target target) {
         if (target.isReserved || target.spellings.stream().anyMatch(path -> isOwn(path, target.dataFolders))) {
             return refused(
                     target, "is reserved for the files of Drover or the operating system", "choose another path");
@@ -60,7 +61,7 @@ public record MoveTargets(List<HostPath> ownFolders, List<HostPath> localFolder,
                                 data -> localFolder.stream().noneMatch(local -> path.isIn(local) && !data.isIn(local)));
     }
 
-    private static Optional<Objection> refused(Target target, String why, String remedy) {
-        return Optional.of(Objection.blocking(Objection.TARGET_REFUSED, "'" + target.named + "' " + why, remedy));
+    private static Optional<Finding<String>> refused(Target target, String why, String remedy) {
+        return Optional.of(Finding.defeating(MoveFindings.TARGET_REFUSED, "'" + target.named + "' " + why, remedy));
     }
 }

@@ -1,5 +1,6 @@
 package io.drover.hypervisor;
 
+import io.drover.model.Finding;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
  * @param networks the switch names for which an incoming guest finds a switch here
  * @param objections the obstacles on the target
  */
-public record Reception(String endpoint, String processors, List<String> networks, List<Objection> objections) {
+public record Reception(String endpoint, String processors, List<String> networks, List<Finding<String>> objections) {
     public Reception {
         networks = List.copyOf(networks);
         objections = List.copyOf(objections);
@@ -21,6 +22,6 @@ public record Reception(String endpoint, String processors, List<String> network
 
     /** Returns all objections on one line. */
     public String reasons() {
-        return objections.stream().map(Objection::text).collect(Collectors.joining("; "));
+        return objections.stream().map(Finding::text).collect(Collectors.joining("; "));
     }
 }

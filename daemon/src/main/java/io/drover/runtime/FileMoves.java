@@ -5,8 +5,8 @@ import io.drover.coordination.RecordStore;
 import io.drover.hypervisor.FileMoveChecks;
 import io.drover.hypervisor.HostFiles;
 import io.drover.hypervisor.Hypervisor;
-import io.drover.hypervisor.Objection;
 import io.drover.model.Certainty;
+import io.drover.model.Finding;
 import io.drover.model.report.HostedVm;
 import io.drover.model.vm.VmSpec;
 import io.drover.runtime.process.Workers;
@@ -37,7 +37,7 @@ final class FileMoves implements AutoCloseable {
     }
 
     /** Returns why no VM may be made in a folder. Blocks. */
-    Optional<Objection> objectionTo(String folder) {
+    Optional<Finding<String>> objectionTo(String folder) {
         return targets.objectionTo(folder);
     }
 

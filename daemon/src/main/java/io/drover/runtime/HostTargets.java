@@ -5,8 +5,9 @@ import io.drover.config.HypervisorConfig;
 import io.drover.disk.DataDirectory;
 import io.drover.hypervisor.HostFiles;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.MoveFindings;
 import io.drover.hypervisor.MoveTargets;
-import io.drover.hypervisor.Objection;
+import io.drover.model.Finding;
 import io.drover.model.report.LocalFolder;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.HostPath;
@@ -39,7 +40,7 @@ final class HostTargets {
     }
 
     /** Returns the objections to the places that a plan names. A place that cannot be examined is refused. */
-    List<Objection> objections(VmSpec vm, StoragePlan plan) {
+    List<Finding<String>> objections(VmSpec vm, StoragePlan plan) {
         MoveTargets rules = rules();
         List<String> originals =
                 vm.disks().stream().map(DiskSpec::path).filter(plan::covers).toList();
@@ -56,7 +57,7 @@ final class HostTargets {
                 .toList();
     }
 
-    Optional<Objection> objectionTo(String folder) {
+    Optional<Finding<String>> objectionTo(String folder) {
         return objection(rules(), folder, List.of());
     }
 
@@ -72,7 +73,7 @@ final class HostTargets {
                 .toList();
     }
 
-    private Optional<Objection> objection(MoveTargets rules, String place, List<String> originals) {
+    private Optional<Finding<String>> objection(MoveTargets rules, String place, List<String> originals) {
         try {
             List<HostPath> spellings = PathSpellings.of(place);
             return rules.objection(new MoveTargets.Target(
@@ -85,8 +86,8 @@ final class HostTargets {
                             .filter(folder -> !holdsAll(folder, originals))
                             .findFirst()));
         } catch (IOException | HypervisorException e) {
-            return Optional.of(Objection.blocking(
-                    Objection.TARGET_REFUSED, "'" + place + "' cannot be examined: " + e, "choose another path"));
+            return Optional.of(Finding.defeating(
+                    MoveFindings.TARGET_REFUSED, "'" + place + "' cannot be examined: " + e, "choose another path"));
         }
     }
 

@@ -5,9 +5,9 @@ import io.drover.coordination.RecordStore;
 import io.drover.hypervisor.FileMoveChecks;
 import io.drover.hypervisor.FileMoveChecks.Part;
 import io.drover.hypervisor.HostFiles;
-import io.drover.hypervisor.Objection;
+import io.drover.hypervisor.MoveFindings;
+import io.drover.model.Finding;
 import io.drover.model.VmId;
-import io.drover.model.event.Severity;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.StoragePlan;
@@ -35,13 +35,13 @@ final class NodeFileChecks implements FileMoveChecks {
     }
 
     @Override
-    public List<Objection> objections(VmId vm, StoragePlan plan, Part part) {
+    public List<Finding<String>> objections(VmId vm, StoragePlan plan, Part part) {
         if (plan.isEmpty()) {
             return List.of();
         }
         return recorded(vm)
                 .map(spec -> objections(spec, plan, part))
-                .orElse(List.of(Objection.blocking(Objection.NOT_KNOWN, "its record cannot be read", "try again")));
+                .orElse(List.of(Finding.defeating(MoveFindings.NOT_KNOWN, "its record cannot be read", "try again")));
     }
 
     private Optional<VmSpec> recorded(VmId vm) {
@@ -54,8 +54,8 @@ final class NodeFileChecks implements FileMoveChecks {
                 .map(record -> record.value().spec());
     }
 
-    private List<Objection> objections(VmSpec vm, StoragePlan plan, Part part) {
-        List<Objection> objections = new ArrayList<>();
+    private List<Finding<String>> objections(VmSpec vm, StoragePlan plan, Part part) {
+        List<Finding<String>> objections = new ArrayList<>();
         // On another host, a disk may be copied to the path that it has, unless that is on a share.
         List<String> originals = vm.disks().stream()
                 .map(DiskSpec::path)
@@ -78,18 +78,18 @@ final class NodeFileChecks implements FileMoveChecks {
      * A doubt blocks only where the originals are not judged again before they are deleted, so that a host with failing
      * storage can still be emptied.
      */
-    private Optional<Objection> objection(DiskUsers.Use use) {
+    private Optional<Finding<String>> objection(DiskUsers.Use use) {
         return switch (use.isNeeded()) {
             case NO -> Optional.empty();
             case YES ->
-                Optional.of(Objection.blocking(
-                        Objection.FILE_NEEDED, use.detail(), "take the file from that VM first, or remove that VM"));
+                Optional.of(Finding.defeating(
+                        MoveFindings.FILE_NEEDED, use.detail(), "take the file from that VM first, or remove that VM"));
             case UNKNOWN ->
-                Optional.of(new Objection(
-                        Objection.NOT_KNOWN,
+                Optional.of(Finding.of(
+                        MoveFindings.NOT_KNOWN,
+                        files.deletesOriginals() ? Finding.Effect.DEFEATS : Finding.Effect.UNCHECKED,
                         "not known: whether another VM needs its files: " + use.detail(),
-                        "try again",
-                        files.deletesOriginals() ? Severity.ERROR : Severity.WARNING));
+                        "try again"));
         };
     }
 }

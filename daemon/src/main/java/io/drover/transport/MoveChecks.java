@@ -8,8 +8,9 @@ import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.FileMoveChecks.Part;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.hypervisor.Objection;
+import io.drover.hypervisor.MoveFindings;
 import io.drover.hypervisor.Reception;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -88,9 +89,9 @@ final class MoveChecks {
         return TimeOrder.shorter(left, LONGEST);
     }
 
-    private List<Objection> objections(TargetInquiries.Question question, Optional<Versioned<VmRecord>> found) {
+    private List<Finding<String>> objections(TargetInquiries.Question question, Optional<Versioned<VmRecord>> found) {
         if (found.isEmpty()) {
-            return List.of(Objection.blocking(
+            return List.of(Finding.defeating(
                     "NOT_FOUND", "the record of VM '" + question.vm() + "' does not exist", "drover vm list"));
         }
         VmSpec vm = found.get().value().spec();
@@ -98,22 +99,22 @@ final class MoveChecks {
             return asked(vm, Optional.empty(), question);
         }
         Reception there = inquiries.reception(vm, question);
-        List<Objection> here = there.endpoint().isEmpty() ? List.of() : asked(vm, Optional.of(there), question);
+        List<Finding<String>> here = there.endpoint().isEmpty() ? List.of() : asked(vm, Optional.of(there), question);
         return together(here, there.objections());
     }
 
     /** Returns the objections of this node's hypervisor, which consults the target's where it can. */
-    private List<Objection> asked(VmSpec vm, Optional<Reception> target, TargetInquiries.Question question) {
-        List<Objection> there = new ArrayList<>();
+    private List<Finding<String>> asked(VmSpec vm, Optional<Reception> target, TargetInquiries.Question question) {
+        List<Finding<String>> there = new ArrayList<>();
         Counterpart counterpart = guest -> {
-            List<Objection> found = said(question.target(), inquiries.compared(question, guest));
+            List<Finding<String>> found = said(question.target(), inquiries.compared(question, guest));
             there.addAll(found);
             return found;
         };
         try {
             LiveMigration migration = place.hypervisor().migration();
             Part part = target.isEmpty() ? Part.BOTH : Part.SOURCE;
-            List<Objection> own = place.files().objections(vm.id(), question.plan(), part);
+            List<Finding<String>> own = place.files().objections(vm.id(), question.plan(), part);
             return Stream.concat(
                             own.stream(),
                             migration.check(vm, target, question.plan(), counterpart, question.left()).stream())
@@ -138,13 +139,13 @@ final class MoveChecks {
         try {
             makeReady(offer.spec(), request);
         } catch (HypervisorException e) {
-            Objection why =
-                    Objection.blocking(Objection.NOT_KNOWN, self() + ": " + MigrationClient.textOf(e), e.remedy());
+            Finding<String> why =
+                    Finding.defeating(MoveFindings.NOT_KNOWN, self() + ": " + MigrationClient.textOf(e), e.remedy());
             return CompletableFuture.completedFuture(new Reception("", "", List.of(), List.of(why)));
         }
         try {
             Reception host = place.hypervisor().migration().examine(offer.spec(), plan);
-            List<Objection> found =
+            List<Finding<String>> found =
                     new ArrayList<>(place.files().objections(offer.spec().id(), plan, Part.TARGET));
             found.addAll(host.objections());
             return place.node()
@@ -187,28 +188,27 @@ final class MoveChecks {
         return new Reception("", "", List.of(), List.of(silent(failure)));
     }
 
-    private Objection silent(Throwable failure) {
-        return Objection.notKnown(
+    private Finding<String> silent(Throwable failure) {
+        return MoveFindings.notKnown(
                 "the hypervisor of node " + self() + " does not say: " + MigrationClient.textOf(failure),
                 failure instanceof HypervisorException known ? known.remedy() : "");
     }
 
     /** Prefixes objections with the node whose hypervisor raised them. */
-    private static List<Objection> said(NodeId by, List<Objection> objections) {
+    private static List<Finding<String>> said(NodeId by, List<Finding<String>> objections) {
         return objections.stream().map(each -> said(by, each)).toList();
     }
 
-    private static Objection said(NodeId by, Objection objection) {
-        return new Objection(
-                objection.problem(), by + ": " + objection.text(), objection.remedy(), objection.severity());
+    private static Finding<String> said(NodeId by, Finding<String> objection) {
+        return objection.withText(by + ": " + objection.text());
     }
 
     /** Merges two lists of objections, dropping problems from the second that the first already names. */
-    private static List<Objection> together(List<Objection> first, List<Objection> second) {
-        List<Objection> all = new ArrayList<>(first);
+    private static List<Finding<String>> together(List<Finding<String>> first, List<Finding<String>> second) {
+        List<Finding<String>> all = new ArrayList<>(first);
         second.stream()
-                .filter(each -> each.problem().equals(Objection.NOT_KNOWN)
-                        || first.stream().noneMatch(told -> told.problem().equals(each.problem())))
+                .filter(each -> each.kind().equals(MoveFindings.NOT_KNOWN)
+                        || first.stream().noneMatch(told -> told.kind().equals(each.kind())))
                 .forEach(all::add);
         return List.copyOf(all);
     }

@@ -2,13 +2,15 @@ package io.drover.transport;
 
 import io.drover.codec.Enums;
 import io.drover.engine.migration.Refusal;
-import io.drover.hypervisor.Objection;
+import io.drover.hypervisor.MoveFindings;
 import io.drover.hypervisor.Reception;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.Severity;
 import io.drover.proto.v1.CheckGuestResponse;
 import io.drover.proto.v1.CheckReceptionResponse;
+import io.drover.proto.v1.Objection;
 import java.util.List;
 
 /** Converts objections to and from the wire format. */
@@ -18,8 +20,7 @@ final class ObjectionCodec {
 
     private ObjectionCodec() {}
 
-    static List<io.drover.proto.v1.Objection> toWire(
-            VmId vm, NodeId source, NodeId target, List<Objection> objections) {
+    static List<Objection> toWire(VmId vm, NodeId source, NodeId target, List<Finding<String>> objections) {
         return objections.stream()
                 .map(each -> toWire(each)
                         .setVm(vm.value())
@@ -29,12 +30,12 @@ final class ObjectionCodec {
                 .toList();
     }
 
-    private static io.drover.proto.v1.Objection.Builder toWire(Objection objection) {
-        return io.drover.proto.v1.Objection.newBuilder()
-                .setProblem(objection.problem())
+    private static Objection.Builder toWire(Finding<String> objection) {
+        return Objection.newBuilder()
+                .setProblem(objection.kind())
                 .setText(objection.text())
                 .setRemedy(objection.remedy())
-                .setSeverity(Enums.SEVERITY.toProto(objection.severity()));
+                .setSeverity(Enums.SEVERITY.toProto(objection.rulesOut() ? Severity.ERROR : Severity.WARNING));
     }
 
     static CheckReceptionResponse toWire(Reception reception) {
@@ -59,7 +60,7 @@ final class ObjectionCodec {
                 fromWire(message.getObjectionsList()));
     }
 
-    static CheckGuestResponse toWire(List<Objection> objections) {
+    static CheckGuestResponse toWire(List<Finding<String>> objections) {
         CheckGuestResponse.Builder message = CheckGuestResponse.newBuilder();
         objections.forEach(each -> message.addObjections(toWire(each)));
         return message.build();
@@ -70,18 +71,22 @@ final class ObjectionCodec {
      *
      * @throws IllegalArgumentException if a severity is missing or unknown
      */
-    static List<Objection> fromWire(List<io.drover.proto.v1.Objection> objections) {
+    static List<Finding<String>> fromWire(List<Objection> objections) {
         return objections.stream()
-                .map(each -> new Objection(
-                        each.getProblem(),
-                        each.getText(),
-                        each.getRemedy(),
-                        Enums.SEVERITY.fromProto(each.getSeverity())))
+                .map(each -> Finding.of(each.getProblem(), effect(each), each.getText(), each.getRemedy()))
                 .toList();
     }
 
+    /** The wire has one severity for a warning and for an inconclusive check, so the kind tells the two apart. */
+    private static Finding.Effect effect(Objection message) {
+        if (Enums.SEVERITY.fromProto(message.getSeverity()) == Severity.ERROR) {
+            return Finding.Effect.DEFEATS;
+        }
+        return message.getProblem().equals(MoveFindings.NOT_KNOWN) ? Finding.Effect.UNCHECKED : Finding.Effect.WARNS;
+    }
+
     /** Converts a refusal to an objection, using the hypervisors' problem names. */
-    static Objection of(Refusal refusal) {
+    static Finding<String> of(Refusal refusal) {
         String problem = switch (refusal.cause()) {
             case NOT_ENOUGH_MEMORY -> "NO_RESOURCES";
             case NO_SLOT -> "BUSY_RETRY";
@@ -95,7 +100,7 @@ final class ObjectionCodec {
             case NO_LEASE -> "NO_LEASE";
         };
         // A move can wait for a slot. The other problems need intervention.
-        Severity severity = problem.equals("BUSY_RETRY") ? Severity.WARNING : Severity.ERROR;
-        return new Objection(problem, refusal.text(), refusal.remedy(), severity);
+        Finding.Effect effect = problem.equals("BUSY_RETRY") ? Finding.Effect.WARNS : Finding.Effect.DEFEATS;
+        return Finding.of(problem, effect, refusal.text(), refusal.remedy());
     }
 }

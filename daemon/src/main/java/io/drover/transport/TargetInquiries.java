@@ -5,9 +5,10 @@ import io.drover.codec.StorageCodec;
 import io.drover.engine.migration.MigrationOffer;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Objection;
+import io.drover.hypervisor.MoveFindings;
 import io.drover.hypervisor.Reception;
 import io.drover.model.Certainty;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.TimeOrder;
@@ -64,7 +65,7 @@ public final class TargetInquiries {
     }
 
     /** Returns the target hypervisor's objections to a guest, as described by this node's hypervisor. */
-    List<Objection> compared(Question question, byte[] guest) {
+    List<Finding<String>> compared(Question question, byte[] guest) {
         NodeId target = question.target();
         String address =
                 place.node().address(target).orElseThrow(() -> silentTarget(target, "its agent is not connected"));
@@ -146,19 +147,15 @@ public final class TargetInquiries {
             throw new HypervisorException(
                     HypervisorException.Kind.UNREACHABLE,
                     there.reasons(),
-                    there.objections().stream()
-                            .map(Objection::remedy)
-                            .findFirst()
-                            .orElse(""));
+                    there.objections().stream().map(Finding::remedy).findFirst().orElse(""));
         }
     }
 
     /** Returns whether a node reads all disks of a VM. Every version answers that, as a part of a dry run. Blocks. */
     public Certainty readsDisks(VmSpec vm, NodeId node) {
         Reception there = told(vm, node, Step.NONE);
-        List<String> problems =
-                there.objections().stream().map(Objection::problem).toList();
-        return there.endpoint().isEmpty() || problems.contains(Objection.NOT_KNOWN)
+        List<String> problems = there.objections().stream().map(Finding::kind).toList();
+        return there.endpoint().isEmpty() || problems.contains(MoveFindings.NOT_KNOWN)
                 ? Certainty.UNKNOWN
                 : Certainty.of(!problems.contains(ObjectionCodec.STORAGE));
     }
@@ -173,7 +170,7 @@ public final class TargetInquiries {
                 "",
                 "",
                 List.of(),
-                List.of(Objection.notKnown(
+                List.of(MoveFindings.notKnown(
                         "node " + target + ": " + why, "look at it with: drover node show " + target)));
     }
 

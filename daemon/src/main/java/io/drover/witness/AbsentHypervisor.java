@@ -6,10 +6,10 @@ import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
+import io.drover.model.Finding;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestStatus;
@@ -92,7 +92,7 @@ public final class AbsentHypervisor implements Hypervisor, LiveMigration {
     }
 
     @Override
-    public List<Objection> check(
+    public List<Finding<String>> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
         throw noGuest(vm.id());
     }

@@ -3,8 +3,8 @@ package io.drover.hypervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.Finding;
 import io.drover.model.VmId;
-import io.drover.model.event.Severity;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
@@ -57,13 +57,13 @@ public abstract class MigrationRefusalContract extends GuestLifecycleContract {
                 .containsExactly("ALREADY_THERE");
     }
 
-    private static List<String> problems(List<Objection> objections) {
+    private static List<String> problems(List<Finding<String>> objections) {
         assertThat(objections).allSatisfy(each -> {
-            assertThat(each.severity()).isEqualTo(Severity.ERROR);
+            assertThat(each.effect()).isEqualTo(Finding.Effect.DEFEATS);
             assertThat(each.text()).isNotBlank();
             assertThat(each.remedy()).isNotBlank();
         });
-        return objections.stream().map(Objection::problem).toList();
+        return objections.stream().map(Finding::kind).toList();
     }
 
     @Test

@@ -6,10 +6,10 @@ import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.operation.MoveProgress;
@@ -122,8 +122,8 @@ final class FakeHosts implements AutoCloseable {
         final List<VmSpec> fitted = new CopyOnWriteArrayList<>();
         final List<VmSpec> expected = new CopyOnWriteArrayList<>();
         final List<Reception> handedOver = new CopyOnWriteArrayList<>();
-        volatile List<Objection> objectionsToComing = List.of();
-        volatile List<Objection> objectionsToGoing = List.of();
+        volatile List<Finding<String>> objectionsToComing = List.of();
+        volatile List<Finding<String>> objectionsToGoing = List.of();
         volatile Optional<byte[]> description = Optional.empty();
         final List<Checked> checked = new CopyOnWriteArrayList<>();
         private volatile boolean isSending;
@@ -261,20 +261,20 @@ final class FakeHosts implements AutoCloseable {
         }
 
         @Override
-        public List<Objection> check(
+        public List<Finding<String>> check(
                 VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
             checked.add(new Checked(vm, target, plan, within));
             if (isCheckFailing) {
                 throw new HypervisorException(HypervisorException.Kind.TIMEOUT, "it takes too long", "wait");
             }
-            List<Objection> all = new ArrayList<>(objectionsToGoing);
+            List<Finding<String>> all = new ArrayList<>(objectionsToGoing);
             description.ifPresent(bytes -> all.addAll(counterpart.compare(bytes)));
             return all;
         }
 
         @Override
-        public List<Objection> compare(byte[] guest) {
-            return List.of(Objection.blocking(
+        public List<Finding<String>> compare(byte[] guest) {
+            return List.of(Finding.defeating(
                     "INCOMPATIBLE_CPU", new String(guest, StandardCharsets.UTF_8) + " does not suit", "change it"));
         }
 

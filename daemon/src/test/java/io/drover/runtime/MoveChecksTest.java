@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.drover.codec.StorageCodec;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HostFacts;
-import io.drover.hypervisor.Objection;
+import io.drover.model.Finding;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.StoragePlan;
@@ -66,8 +66,8 @@ class MoveChecksTest extends TwoAgents {
                 .toList();
     }
 
-    private static Objection objection(String problem) {
-        return Objection.blocking(problem, "for a reason", "change it");
+    private static Finding<String> objection(String problem) {
+        return Finding.defeating(problem, "for a reason", "change it");
     }
 
     @Test
@@ -118,7 +118,7 @@ class MoveChecksTest extends TwoAgents {
         assertThat(b.host.expected).containsExactly(spec());
         assertThat(a.host.handedOver).singleElement().satisfies(target -> {
             assertThat(target.endpoint()).isEqualTo("b");
-            assertThat(target.objections()).extracting(Objection::problem).containsExactly("ALREADY_THERE");
+            assertThat(target.objections()).extracting(Finding::kind).containsExactly("ALREADY_THERE");
         });
     }
 

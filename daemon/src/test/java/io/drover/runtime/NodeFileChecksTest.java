@@ -10,10 +10,10 @@ import io.drover.coordination.RecordKey;
 import io.drover.hyperv.moves.WindowsHostFiles;
 import io.drover.hypervisor.FileMoveChecks.Part;
 import io.drover.hypervisor.HostFiles;
-import io.drover.hypervisor.Objection;
+import io.drover.hypervisor.MoveFindings;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.event.Severity;
 import io.drover.model.report.HostedVm;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.DiskSpec;
@@ -86,11 +86,11 @@ class NodeFileChecksTest {
                 VmRecord.added(spec, DesiredState.RUNNING).assignedTo(new NodeId(node)));
     }
 
-    private List<Objection> objections(StoragePlan plan, Part part) throws IOException {
+    private List<Finding<String>> objections(StoragePlan plan, Part part) throws IOException {
         Path file = Files.writeString(folder.resolve("agent.yaml"), """
-                {cluster: prod, node: node1, dataDirectory: data, grpc: "0.0.0.0:7443", advertisedGrpc: "hv1:7443",
-                 zookeeper: {connect: "zk1:2181"}, hypervisor: {%s}}
-                """.formatted(hypervisor));
+            {cluster: prod, node: node1, dataDirectory: data, grpc: "0.0.0.0:7443", advertisedGrpc: "hv1:7443",
+             zookeeper: {connect: "zk1:2181"}, hypervisor: {%s}}
+            """.formatted(hypervisor));
         AgentConfig config = ConfigFile.read(file);
         HostFiles files = hypervisor.startsWith(WINDOWS) ? WindowsHostFiles.FILES : new LinuxFiles();
         DiskUsers users =
@@ -209,7 +209,7 @@ class NodeFileChecksTest {
     void aFileThatAnotherVmNamesNeitherLeavesNorIsTaken(String named) throws IOException {
         record("other", "node2", at(named));
 
-        assertThat(said("b")).contains(Objection.FILE_NEEDED, "VM 'other' needs", "ERROR");
+        assertThat(said("b")).contains(MoveFindings.FILE_NEEDED, "VM 'other' needs", "ERROR");
     }
 
     @Test
@@ -265,15 +265,15 @@ class NodeFileChecksTest {
                 Files.createDirectory(folder.resolve("folder.qcow2")).toString());
 
         assertThat(objections(into("b"), Part.BOTH))
-                .extracting(Objection::problem, Objection::severity)
-                .containsExactly(tuple(Objection.NOT_KNOWN, Severity.WARNING));
+                .extracting(Finding::kind, Finding::effect)
+                .containsExactly(tuple(MoveFindings.NOT_KNOWN, Finding.Effect.UNCHECKED));
     }
 
     @Test
     void noFileMovesWhileTheRecordsCannotBeRead() throws IOException {
         records.setUnreachable(true);
 
-        assertThat(said("b")).contains(Objection.NOT_KNOWN, "ERROR");
+        assertThat(said("b")).contains(MoveFindings.NOT_KNOWN, "ERROR");
         assertThat(objections(StoragePlan.NONE, Part.BOTH)).isEmpty();
     }
 }

@@ -8,10 +8,10 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.MigrationPrecheck;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
+import io.drover.model.Finding;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestStatus;
@@ -155,7 +155,7 @@ final class WorldHypervisor implements Hypervisor {
         }
 
         @Override
-        public List<Objection> check(
+        public List<Finding<String>> check(
                 VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
             return new MigrationPrecheck(WorldHypervisor.this).check(vm, plan);
         }

@@ -12,8 +12,8 @@ import io.drover.hyperv.administration.SmokeTest;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
+import io.drover.model.Finding;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.report.HostedVm;
 import io.drover.model.vm.GuestStatus;
@@ -118,7 +118,7 @@ abstract class EstateFixture {
                 .migration()
                 .check(TwoHosts.spec(), Optional.of(reception), StoragePlan.NONE, Counterpart.NONE, LIMIT)
                 .stream()
-                .map(Objection::problem)
+                .map(Finding::kind)
                 .toList();
     }
 

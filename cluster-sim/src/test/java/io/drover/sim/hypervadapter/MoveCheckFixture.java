@@ -15,8 +15,8 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.Counterpart;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
+import io.drover.model.Finding;
 import io.drover.model.vm.StoragePlan;
 import io.drover.sim.hyperv.host.Vm;
 import java.io.IOException;
@@ -69,21 +69,21 @@ abstract class MoveCheckFixture {
         }
     }
 
-    List<Objection> check(StoragePlan plan) {
+    List<Finding<String>> check(StoragePlan plan) {
         return check(site.two.migration().examine(spec(), plan), plan);
     }
 
-    List<Objection> check(Reception reception, StoragePlan plan) {
-        List<Objection> objections =
+    List<Finding<String>> check(Reception reception, StoragePlan plan) {
+        List<Finding<String>> objections =
                 site.one.migration().check(spec(), Optional.of(reception), plan, Counterpart.NONE, LIMIT);
         assertThat(state(site.two)).as("it is not awaited").isEmpty();
         return objections;
     }
 
-    static List<String> problems(List<Objection> objections) {
+    static List<String> problems(List<Finding<String>> objections) {
         assertThat(objections)
                 .allSatisfy(each -> assertThat(each.remedy()).as(each.text()).isNotBlank());
-        return objections.stream().map(Objection::problem).toList();
+        return objections.stream().map(Finding::kind).toList();
     }
 
     void invoke(String host, InstanceText.Builder setting) {

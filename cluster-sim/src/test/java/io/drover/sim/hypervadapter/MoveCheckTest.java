@@ -19,10 +19,9 @@ import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendRecord;
-import io.drover.model.event.Severity;
+import io.drover.model.Finding;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.StoragePlan;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -102,10 +101,10 @@ class MoveCheckTest extends MoveCheckFixture {
     @Test
     void aSwitchThatTheTargetDoesNotHaveIsNamed() {
         running(SHARED, "Lab");
-        List<Objection> objections = check(StoragePlan.NONE);
+        List<Finding<String>> objections = check(StoragePlan.NONE);
         assertThat(problems(objections)).containsExactly("INCOMPATIBLE_SWITCH");
         assertThat(objections.get(0).text()).contains("'Lab'");
-        assertThat(objections.get(0).severity()).isEqualTo(Severity.ERROR);
+        assertThat(objections.get(0).effect()).isEqualTo(Finding.Effect.DEFEATS);
     }
 
     @Test
@@ -193,7 +192,7 @@ class MoveCheckTest extends MoveCheckFixture {
     @Test
     void aDiskThatTheVmDoesNotHaveIsNamed() {
         site.runningVmIn(SHARED);
-        List<Objection> objections = check(to("", Map.of("data.vhdx", "\\\\fs\\fast\\data.vhdx")));
+        List<Finding<String>> objections = check(to("", Map.of("data.vhdx", "\\\\fs\\fast\\data.vhdx")));
         assertThat(problems(objections)).containsExactly("STORAGE");
         assertThat(objections.get(0).text()).contains("no disk data.vhdx");
     }

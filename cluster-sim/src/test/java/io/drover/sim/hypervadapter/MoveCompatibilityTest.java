@@ -12,9 +12,8 @@ import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
-import io.drover.model.event.Severity;
+import io.drover.model.Finding;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -52,7 +51,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
     void hostsThatMayNotActForOneAnotherStillHaveTheirProcessorsCompared() {
         site.hosts.host("HV1").startNow(site.vmIn(SHARED), 1L << 20);
         authenticateByCredSsp("HV1");
-        List<Objection> objections = check(StoragePlan.NONE);
+        List<Finding<String>> objections = check(StoragePlan.NONE);
         assertThat(problems(objections)).containsExactly("AUTH_DELEGATION", "INCOMPATIBLE_CPU");
         assertThat(objections.get(0).text()).containsIgnoringCase("8009030E");
         assertThat(objections.get(1).text()).contains("vector 2", "100fff");
@@ -85,8 +84,8 @@ class MoveCompatibilityTest extends MoveCheckFixture {
         assertThat(site.two.migration().examine(spec, StoragePlan.NONE).objections())
                 .singleElement()
                 .satisfies(each -> {
-                    assertThat(each.problem()).isEqualTo("NO_RESOURCES");
-                    assertThat(each.severity()).isEqualTo(Severity.WARNING);
+                    assertThat(each.kind()).isEqualTo("NO_RESOURCES");
+                    assertThat(each.effect()).isEqualTo(Finding.Effect.WARNS);
                     assertThat(each.text()).contains("600000 MiB", "the largest NUMA node has 523264 MiB free");
                 });
         assertThat(site.two.migration().examine(spec(), StoragePlan.NONE).objections())
@@ -95,7 +94,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
     }
 
     /** HV1 may not act for its callers at HV2, and the agents carry what it says of the VM to HV2's own. */
-    private List<Objection> checkThroughAgents(Hypervisor source, Counterpart target) {
+    private List<Finding<String>> checkThroughAgents(Hypervisor source, Counterpart target) {
         authenticateByCredSsp("HV1");
         Reception reception = site.two.migration().examine(spec(), StoragePlan.NONE);
         return source.migration().check(spec(), Optional.of(reception), StoragePlan.NONE, target, LIMIT);
@@ -121,7 +120,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
                         .faster(4)
                         .speaking(language, false));
         site.hosts.host("HV1").startNow(site.vmIn(SHARED), 1L << 20);
-        List<Objection> objections = checkThroughAgents(site.one, site.two.migration()::compare);
+        List<Finding<String>> objections = checkThroughAgents(site.one, site.two.migration()::compare);
         assertThat(problems(objections)).containsExactly("AUTH_DELEGATION", "INCOMPATIBLE_CPU");
         assertThat(objections.get(1).text())
                 .as("the host's own words")
@@ -162,10 +161,10 @@ class MoveCompatibilityTest extends MoveCheckFixture {
     void anOversizedAnswerIsReportedAndVectorsAreCompared() {
         site.hosts.host("HV1").startNow(site.vmIn(SHARED), 1L << 20);
         site.hosts.misbehave("HV1", Misbehaviour.LARGE_COMPATIBILITY_INFO, true);
-        List<Objection> objections = checkThroughAgents(site.one, site.two.migration()::compare);
+        List<Finding<String>> objections = checkThroughAgents(site.one, site.two.migration()::compare);
         assertThat(problems(objections)).containsExactly("AUTH_DELEGATION", "NOT_KNOWN", "INCOMPATIBLE_CPU");
         assertThat(objections.get(1).text()).contains("but for its vectors", "is larger than 153600 bytes");
-        assertThat(objections.get(1).severity()).isEqualTo(Severity.WARNING);
+        assertThat(objections.get(1).effect()).isEqualTo(Finding.Effect.UNCHECKED);
         assertThat(objections.get(2).text()).contains("vector 2");
     }
 
@@ -175,7 +174,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
         HookedSession session = site.session("HV1");
         session.answer("GetSystemCompatibilityInfo", told(new byte[20_000]));
         try (Hypervisor source = site.over(session, "HV1")) {
-            List<Objection> objections = checkThroughAgents(source, guest -> {
+            List<Finding<String>> objections = checkThroughAgents(source, guest -> {
                 throw new AssertionError("sent");
             });
             assertThat(problems(objections)).containsExactly("AUTH_DELEGATION", "NOT_KNOWN", "INCOMPATIBLE_CPU");
@@ -189,7 +188,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
         HookedSession session = site.session("HV1");
         session.answer("GetSystemCompatibilityInfo", told(new byte[] {1, 2, 3}));
         try (Hypervisor source = site.over(session, "HV1")) {
-            List<Objection> objections = checkThroughAgents(source, site.two.migration()::compare);
+            List<Finding<String>> objections = checkThroughAgents(source, site.two.migration()::compare);
             assertThat(problems(objections)).containsExactly("AUTH_DELEGATION", "NOT_KNOWN", "INCOMPATIBLE_CPU");
             assertThat(objections.get(1).text()).contains("3 bytes", "return value 32773");
         }

@@ -15,7 +15,6 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestState;
@@ -240,7 +239,7 @@ class RegistrationMoveTest {
             host.migration().expect(spec());
         } catch (HypervisorException e) {
             return new Reception(
-                    "", "", List.of(), List.of(Objection.notKnown(String.valueOf(e.getMessage()), e.remedy())));
+                    "", "", List.of(), List.of(MoveFindings.notKnown(String.valueOf(e.getMessage()), e.remedy())));
         }
         return host.migration().examine(spec(), StoragePlan.NONE);
     }

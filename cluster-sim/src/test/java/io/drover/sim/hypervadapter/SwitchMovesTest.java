@@ -15,10 +15,9 @@ import io.drover.hypervisor.GuestSpecs;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendRecord;
-import io.drover.model.event.Severity;
+import io.drover.model.Finding;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
@@ -189,7 +188,7 @@ class SwitchMovesTest {
                 .satisfies(failure -> assertThat(failure.kind()).isEqualTo(HypervisorException.Kind.REFUSED));
     }
 
-    private List<Objection> objections(Hypervisor there) {
+    private List<Finding<String>> objections(Hypervisor there) {
         Reception reception = there.migration().examine(spec(), StoragePlan.NONE);
         return one.migration().check(spec(), Optional.of(reception), StoragePlan.NONE, Counterpart.NONE, LIMIT);
     }
@@ -199,13 +198,13 @@ class SwitchMovesTest {
         runsAt(PLACE, "Old");
 
         assertThat(objections(two)).singleElement().satisfies(each -> {
-            assertThat(each.problem()).isEqualTo("INCOMPATIBLE_SWITCH");
-            assertThat(each.severity()).isEqualTo(Severity.WARNING);
+            assertThat(each.kind()).isEqualTo("INCOMPATIBLE_SWITCH");
+            assertThat(each.effect()).isEqualTo(Finding.Effect.WARNS);
             assertThat(each.text()).contains("Old", "hypervisor.switches");
         });
         assertThat(objections(site.two)).singleElement().satisfies(each -> {
-            assertThat(each.problem()).isEqualTo("INCOMPATIBLE_SWITCH");
-            assertThat(each.severity()).isEqualTo(Severity.ERROR);
+            assertThat(each.kind()).isEqualTo("INCOMPATIBLE_SWITCH");
+            assertThat(each.effect()).isEqualTo(Finding.Effect.DEFEATS);
         });
         goesOnOnHv1();
     }

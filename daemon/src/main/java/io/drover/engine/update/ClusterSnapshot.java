@@ -1,5 +1,6 @@
 package io.drover.engine.update;
 
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.node.DrainStatus;
@@ -7,7 +8,7 @@ import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.update.Shortfall;
+import io.drover.model.update.UpdateWait;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,7 +108,7 @@ public record ClusterSnapshot(
      * @param roles the names of its roles
      */
     public record InWindows(
-            Optional<Holdup> holdup,
+            Optional<Finding<UpdateWait>> holdup,
             Optional<String> futility,
             Optional<String> refusal,
             Optional<String> repair,
@@ -117,7 +118,7 @@ public record ClusterSnapshot(
 
         /** Of a host whose turn it is not. It holds the host up, in case the leader is ahead of its view. */
         public static final InWindows UNREAD = new InWindows(
-                Optional.of(new Holdup(Holdup.Kind.READING, "its turn is not on record yet")),
+                Optional.of(UpdateWait.READING.because("its turn is not on record yet")),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -153,7 +154,10 @@ public record ClusterSnapshot(
      * @param shortfall why it does not work again after its commands
      */
     public record Update(
-            boolean ownsPause, List<String> blockingVms, Optional<Boolean> hasRebooted, Optional<Shortfall> shortfall) {
+            boolean ownsPause,
+            List<String> blockingVms,
+            Optional<Boolean> hasRebooted,
+            Optional<Finding<UpdateWait>> shortfall) {
         public Update {
             blockingVms = List.copyOf(blockingVms);
         }

@@ -1,7 +1,6 @@
 package io.drover.engine.update;
 
 import io.drover.engine.update.ClusterSnapshot.Pause;
-import io.drover.engine.update.Holdup.Kind;
 import io.drover.engine.update.RollingUpdateRun.Waiting;
 import io.drover.engine.update.RollingUpdateStep.Cancel;
 import io.drover.engine.update.RollingUpdateStep.Drain;
@@ -12,6 +11,7 @@ import io.drover.engine.update.RollingUpdateStep.Resume;
 import io.drover.engine.update.RollingUpdateStep.Store;
 import io.drover.engine.update.RollingUpdateStep.TryDrain;
 import io.drover.engine.update.RollingUpdateStep.Wait;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.TimeOrder;
@@ -27,7 +27,7 @@ import io.drover.model.update.RollingUpdate.Stage;
 import io.drover.model.update.RollingUpdateTask;
 import io.drover.model.update.RollingUpdateTerms;
 import io.drover.model.update.RollingUpdateTerms.Reboots;
-import io.drover.model.update.Shortfall;
+import io.drover.model.update.UpdateWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class NextStep {
     private static final int DRAINS_MAX = 10;
     private static final Pattern FIGURE = Pattern.compile(" [0-9][0-9.]*");
 
-    /** How long a holdup that {@linkplain Kind#mayBeBrief may be brief} is waited out with the host drained. */
+    /** How long a holdup that {@linkplain UpdateWait#mayBeBrief may be brief} is waited out with the host drained. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     /** How long a drained host waits for a reading. Storage queries can take four minutes after a reboot. */
@@ -97,7 +97,7 @@ public final class NextStep {
         if (!seen.run().runner().equals(run.record().runner())) {
             // The view may be from before this leader took the run up.
             return seen.run().revision() < run.record().revision()
-                    ? await(new Holdup(Kind.COORDINATOR, "the cluster status does not show the rolling update"))
+                    ? await(UpdateWait.COORDINATOR.because("the cluster status does not show the rolling update"))
                     : new End(Ending.TAKEN_AWAY, "");
         }
         catchUp(seen.run());
@@ -185,7 +185,7 @@ public final class NextStep {
     /** Returns empty unless too many other hosts are unproven. Trials that may be under way get a few minutes. */
     private Optional<RollingUpdateStep> awaitProof() {
         return cluster().gate().barring(run.record()).stream().findFirst().map(unproven -> {
-            Holdup holdup = new Holdup(Kind.GATE, UpdateGate.why(unproven));
+            Finding<UpdateWait> holdup = UpdateWait.GATE.because(UpdateGate.why(unproven));
             boolean mayPass =
                     unproven.backAt().isPresent() && unproven.failure().isEmpty();
             return mayPass && waited(holdup).compareTo(TRIALS_MAX) < 0 ? await(holdup) : giveUp(holdup);
@@ -216,8 +216,9 @@ public final class NextStep {
                     .or(() -> checks().futility(dryRun, policyBefore(RollingUpdateTask.COMMAND))
                             .map(this::notDrained));
         } else if (run.last() instanceof TryDrain && facts.result() instanceof StepResult.Failed failed) {
-            return Optional.of(giveWay(
-                    new Holdup(failed instanceof StepResult.Refused ? Kind.CAPACITY : Kind.COORDINATOR, failed.why())));
+            return Optional.of(
+                    giveWay((failed instanceof StepResult.Refused ? UpdateWait.CAPACITY : UpdateWait.COORDINATOR)
+                            .because(failed.why())));
         }
         return Optional.of(new TryDrain(node(), terms.policy().withImmovable(Immovable.FAIL)));
     }
@@ -242,7 +243,7 @@ public final class NextStep {
 
     /** Gets the host ready for a command, or gives it up. No command may be running. */
     private RollingUpdateStep prepare(RollingUpdateTask task) {
-        Optional<Holdup> holdup = checks().holdup();
+        Optional<Finding<UpdateWait>> holdup = checks().holdup();
         if (holdup.isPresent()) {
             return giveWay(holdup.get());
         } else if (host().pause().isEmpty()) {
@@ -293,16 +294,16 @@ public final class NextStep {
         return store(run.record().waiting());
     }
 
-    private RollingUpdateStep giveWay(Holdup holdup) {
+    private RollingUpdateStep giveWay(Finding<UpdateWait> holdup) {
         if (run.record().stage() == Stage.WAITING
-                || (holdup.kind() == Kind.READING
+                || (holdup.kind() == UpdateWait.READING
                         && waited(holdup).compareTo(TimeOrder.shorter(READING_MAX, terms.limit())) < 0)) {
             return await(holdup);
         } else if (holdup.kind().mayBeBrief()
                 && waited(holdup).compareTo(TimeOrder.shorter(GRACE, terms.limit())) < 0) {
             return new Wait();
         }
-        notes.add(node() + " goes back into service, because " + holdup.why());
+        notes.add(node() + " goes back into service, because " + holdup.text());
         return store(run.record().waiting());
     }
 
@@ -325,7 +326,7 @@ public final class NextStep {
         } else if (state instanceof StepResult.Failed) {
             // The host may be rebooting. Without a boot id, only the update command can tell afterwards.
             remember(turn().withNeedsReboot(false));
-            return await(new Holdup(Kind.AGENT, "its agent does not answer"));
+            return await(UpdateWait.AGENT.because("its agent does not answer"));
         } else if (state instanceof StepResult.Running) {
             run = run.withWaiting(Optional.empty());
         }
@@ -344,7 +345,7 @@ public final class NextStep {
         if (task == RollingUpdateTask.REBOOT_COMMAND && checks().hasRebooted().orElse(false)) {
             return store(run.record().withStage(Stage.RETURNING));
         } else if (run.record().incarnation() > 0 && checks().isAway()) {
-            return await(new Holdup(Kind.RETURN, "it is rebooting"));
+            return await(UpdateWait.RETURN.because("it is rebooting"));
         }
         return isReadyFor(task) ? permit(task) : prepare(task);
     }
@@ -364,16 +365,15 @@ public final class NextStep {
 
     /** Resumes the host once it is back, and ends its turn once it works. */
     private RollingUpdateStep comeBack() {
-        Optional<Shortfall> shortfall = checks().shortfall(terms.reboots());
+        Optional<Finding<UpdateWait>> shortfall = checks().shortfall(terms.reboots());
         if (shortfall.isEmpty()) {
             return returnToService().or(this::awaitLastRepair).orElseGet(this::succeed);
-        } else if (shortfall.get().isFinal()) {
-            return fail(shortfall.get().why() + (ownsPause() ? "; it stays drained" : ""));
+        } else if (shortfall.get().isLasting()) {
+            return fail(shortfall.get().text() + (ownsPause() ? "; it stays drained" : ""));
         } else if (cluster().isStopped() && !checks().isAway()) {
             return await(checks().holdup().orElseThrow());
         }
-        return awaitFailback()
-                .orElseGet(() -> await(new Holdup(Kind.RETURN, shortfall.get().why())));
+        return awaitFailback().orElseGet(() -> await(shortfall.get()));
     }
 
     /** The repair after any other host holds up the next turn. A host that stays paused may keep its disks out. */
@@ -382,7 +382,7 @@ public final class NextStep {
                 .repair()
                 .filter(_ ->
                         run.record().pending().size() == 1 && host().pause().isEmpty())
-                .map(why -> await(new Holdup(Kind.REPAIR, why)));
+                .map(why -> await(UpdateWait.REPAIR.because(why)));
     }
 
     private RollingUpdateStep doesNotWork(String why) {
@@ -404,31 +404,31 @@ public final class NextStep {
     }
 
     private Optional<RollingUpdateStep> awaitFailback() {
-        return host().failback().map(running -> await(new Holdup(Kind.FAILBACK, "its VMs are moving back")));
+        return host().failback().map(running -> await(UpdateWait.FAILBACK.because("its VMs are moving back")));
     }
 
-    private RollingUpdateStep await(Holdup holdup) {
+    private RollingUpdateStep await(Finding<UpdateWait> holdup) {
         Duration waited = waited(holdup);
         if (waited.compareTo(terms.limit()) >= 0) {
             return giveUp(holdup);
         }
         Waiting waiting = run.waiting().orElseThrow();
-        boolean isExpected = holdup.kind() == Kind.READING
+        boolean isExpected = holdup.kind() == UpdateWait.READING
                 ? waited.compareTo(READING_USUALLY) < 0
                 : run.record().stage() != Stage.WAITING && waited.compareTo(GRACE) < 0;
         // Each note is stored, and a figure such as an age changes at every step.
-        String reason = FIGURE.matcher(holdup.why()).replaceAll("");
+        String reason = FIGURE.matcher(holdup.text()).replaceAll("");
         if (!reason.equals(waiting.reported())
                 && !isExpected
                 && !run.record().pending().isEmpty()) {
-            notes.add(node() + ": waiting, because " + holdup.why());
+            notes.add(node() + ": waiting, because " + holdup.text());
             run = run.withWaiting(Optional.of(new Waiting(waiting.kind(), waiting.sinceNanos(), reason)));
         }
         return new Wait();
     }
 
     /** Returns how long this kind of holdup has lasted, and starts counting if it is new. */
-    private Duration waited(Holdup holdup) {
+    private Duration waited(Finding<UpdateWait> holdup) {
         Waiting waiting = run.waiting()
                 .filter(known -> known.kind() == holdup.kind())
                 .orElseGet(() -> new Waiting(holdup.kind(), facts.nowNanos(), ""));
@@ -436,19 +436,19 @@ public final class NextStep {
         return Duration.ofNanos(facts.nowNanos() - waiting.sinceNanos());
     }
 
-    private RollingUpdateStep giveUp(Holdup holdup) {
+    private RollingUpdateStep giveUp(Finding<UpdateWait> holdup) {
         return switch (holdup.kind()) {
-            case COORDINATOR -> new End(Ending.CALL_FAILED, holdup.why());
-            case ADMINISTRATOR, CAPACITY, QUORUM, READING -> new End(Ending.HOST_IS_NEEDED, holdup.why());
-            case GATE -> new End(Ending.GATE_CLOSED, holdup.why());
-            case REPAIR -> new End(Ending.REPAIR_UNFINISHED, node() + " is updated, but " + holdup.why());
-            case HOST -> notDrained(holdup.why());
-            case AGENT -> fail("the command has no result, because " + holdup.why() + "; it stays drained");
-            case RETURN -> doesNotWork(holdup.why());
+            case COORDINATOR -> new End(Ending.CALL_FAILED, holdup.text());
+            case ADMINISTRATOR, CAPACITY, QUORUM, READING -> new End(Ending.HOST_IS_NEEDED, holdup.text());
+            case GATE -> new End(Ending.GATE_CLOSED, holdup.text());
+            case REPAIR -> new End(Ending.REPAIR_UNFINISHED, node() + " is updated, but " + holdup.text());
+            case HOST -> notDrained(holdup.text());
+            case AGENT -> fail("the command has no result, because " + holdup.text() + "; it stays drained");
+            case RETURN -> doesNotWork(holdup.text());
             case FAILBACK -> {
                 if (run.record().stage() == Stage.RETURNING && turn().failure().isEmpty()) {
                     remember(turn().withFailure(
-                                    checks().shortfall(terms.reboots()).map(Shortfall::why)));
+                                    checks().shortfall(terms.reboots()).map(Finding::text)));
                 }
                 notes.add(node() + ": its VMs have not all returned within the limit; the others stay where they are");
                 yield new Cancel(host().failback().orElseThrow());

@@ -1,7 +1,7 @@
 package io.drover.engine.update;
 
 import io.drover.engine.update.ClusterSnapshot.Node;
-import io.drover.engine.update.Holdup.Kind;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeState;
@@ -10,7 +10,7 @@ import io.drover.model.text.Words;
 import io.drover.model.update.DrainPolicy;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.RollingUpdateTerms;
-import io.drover.model.update.Shortfall;
+import io.drover.model.update.UpdateWait;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,21 +25,20 @@ record RollingUpdateChecks(ClusterSnapshot cluster, NodeId node) {
     }
 
     /** Returns why the host must not be drained, updated or rebooted now. */
-    Optional<Holdup> holdup() {
+    Optional<Finding<UpdateWait>> holdup() {
         if (cluster.isStopped() || !cluster.isEnabled()) {
-            return Optional.of(new Holdup(
-                    Kind.ADMINISTRATOR,
+            return Optional.of(UpdateWait.ADMINISTRATOR.because(
                     cluster.isStopped() ? "the cluster is stopped" : "automatic failover is suspended"));
         } else if (isAway()) {
-            return Optional.of(new Holdup(Kind.HOST, condition()));
+            return Optional.of(UpdateWait.HOST.because(condition()));
         }
         return cluster.gate()
                 .awaitedUpgrade()
                 .filter(_ -> cluster.run().isBeforeCommand())
-                .map(why -> new Holdup(Kind.GATE, why))
+                .map(why -> UpdateWait.GATE.because(why))
                 .or(() -> lackOfRoom(vm -> vm.cause() == Cause.NO_CAPACITY))
                 .or(this::lackOfQuorum)
-                .or(() -> host().windows().holdup().filter(holdup -> holdup.kind() != Kind.READING))
+                .or(() -> host().windows().holdup().filter(holdup -> holdup.kind() != UpdateWait.READING))
                 .or(this::lackOfHosts)
                 .or(this::lackOfHealthyHosts)
                 .or(() -> host().windows().holdup());
@@ -55,39 +54,40 @@ record RollingUpdateChecks(ClusterSnapshot cluster, NodeId node) {
     }
 
     /** A quorum that can never spare a host, as with two hosts, only has to be complete. */
-    private Optional<Holdup> lackOfQuorum() {
+    private Optional<Finding<UpdateWait>> lackOfQuorum() {
         ClusterSnapshot.Quorum quorum = cluster.quorum();
         int votes = quorum.alive().contains(node) ? 1 : 0;
         boolean isComplete = quorum.alive().size() == quorum.voters()
                 && (quorum.voters() > 2 || others().noneMatch(RollingUpdateChecks::isMissing));
         return quorum.spare() >= votes || isComplete
                 ? Optional.empty()
-                : Optional.of(new Holdup(Kind.QUORUM, quorum.text()));
+                : Optional.of(UpdateWait.QUORUM.because(quorum.text()));
     }
 
-    private Optional<Holdup> lackOfHosts() {
+    private Optional<Finding<UpdateWait>> lackOfHosts() {
         // Every host is joining for a moment after an election.
         boolean isJoining = otherHosts().anyMatch(other -> other.state() == NodeState.JOINING);
         return otherHosts().anyMatch(other -> other.state() == NodeState.UP && other.isFit())
                 ? Optional.empty()
-                : Optional.of(new Holdup(isJoining ? Kind.QUORUM : Kind.CAPACITY, "no other host is in service"));
+                : Optional.of(
+                        (isJoining ? UpdateWait.QUORUM : UpdateWait.CAPACITY).because("no other host is in service"));
     }
 
     /** A fault that all hosts share, such as a file server outage, closes none of them, but migrations would meet it. */
-    private Optional<Holdup> lackOfHealthyHosts() {
+    private Optional<Finding<UpdateWait>> lackOfHealthyHosts() {
         return otherHosts().filter(other -> other.state() == NodeState.UP).allMatch(Node::hasCriticalProbe)
-                ? Optional.of(new Holdup(Kind.CAPACITY, "every other host in service has a critical health check"))
+                ? Optional.of(UpdateWait.CAPACITY.because("every other host in service has a critical health check"))
                 : Optional.empty();
     }
 
     /** Returns why a drain has to wait for another host, given the VMs that it would leave behind now. */
-    Optional<Holdup> lackOfRoom(StepResult.Tried dryRun) {
+    Optional<Finding<UpdateWait>> lackOfRoom(StepResult.Tried dryRun) {
         Set<String> staying =
                 dryRun.staying().stream().map(StepResult.Staying::vm).collect(Collectors.toSet());
         return lackOfRoom(vm -> vm.isMobile() && vm.watchedOn().isEmpty() && staying.contains(vm.name()));
     }
 
-    private Optional<Holdup> lackOfRoom(Predicate<ClusterSnapshot.Vm> needsHost) {
+    private Optional<Finding<UpdateWait>> lackOfRoom(Predicate<ClusterSnapshot.Vm> needsHost) {
         return otherHosts()
                 .filter(other -> isMissing(other)
                         || !other.isFit()
@@ -97,8 +97,7 @@ record RollingUpdateChecks(ClusterSnapshot cluster, NodeId node) {
                 .flatMap(other -> cluster.vms().stream()
                         .filter(needsHost)
                         .findFirst()
-                        .map(vm -> new Holdup(
-                                Kind.CAPACITY,
+                        .map(vm -> UpdateWait.CAPACITY.because(
                                 "node " + other.id() + (isMissing(other) ? " is missing" : " takes no VMs")
                                         + ", and VM " + vm.name() + " finds no capacity without " + node)));
     }
@@ -178,9 +177,9 @@ record RollingUpdateChecks(ClusterSnapshot cluster, NodeId node) {
     }
 
     /** Returns why the host does not work again after the commands. */
-    Optional<Shortfall> shortfall(RollingUpdateTerms.Reboots reboots) {
+    Optional<Finding<UpdateWait>> shortfall(RollingUpdateTerms.Reboots reboots) {
         return absence(reboots)
-                .map(Shortfall::notYet)
+                .map(UpdateWait.RETURN::because)
                 .or(() -> host().update().flatMap(ClusterSnapshot.Update::shortfall));
     }
 

@@ -2,6 +2,7 @@ package io.drover.engine.update;
 
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateTerms;
+import io.drover.model.update.UpdateWait;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
@@ -31,7 +32,7 @@ public record RollingUpdateRun(
      * @param sinceNanos on the clock of the {@link RollingUpdateFacts}
      * @param reported the reason that the operator was told last, without its figures; empty if none
      */
-    public record Waiting(Holdup.Kind kind, long sinceNanos, String reported) {}
+    public record Waiting(UpdateWait kind, long sinceNanos, String reported) {}
 
     /** Takes up a new or an interrupted run, whose stored record names the leader as its runner. */
     public static RollingUpdateRun of(RollingUpdateTerms terms, RollingUpdate record) {

@@ -1,17 +1,14 @@
 package io.drover.engine.windows;
 
-import io.drover.model.Grade;
+import io.drover.model.Finding;
+import io.drover.model.text.Printable;
 import io.drover.model.vm.MoveKind;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.Ruling;
 import io.drover.model.windows.WindowsCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +21,7 @@ public final class Clearance {
 
     private final WindowsPicture picture;
     private final String node;
-    private final List<Concern> concerns;
+    private final List<Finding<ConcernKind>> concerns;
 
     /** The roles are placed on first use, because most callers ask only about the whole cluster. */
     private @Nullable List<RoleFit> inDrain;
@@ -36,7 +33,7 @@ public final class Clearance {
         this.node = node;
         this.concerns = new ClusterConcerns(picture)
                 .all().stream()
-                        .filter(concern -> !concern.exempt().equalsIgnoreCase(node))
+                        .filter(concern -> !concern.peer().orElse("").equalsIgnoreCase(node))
                         .toList();
     }
 
@@ -46,7 +43,7 @@ public final class Clearance {
     }
 
     /** Returns those of the whole cluster that apply to the node. */
-    public List<Concern> concerns() {
+    public List<Finding<ConcernKind>> concerns() {
         return concerns;
     }
 
@@ -95,55 +92,40 @@ public final class Clearance {
 
     /** Returns whether a drain is safe, and would move all roles. */
     public Ruling canBeEmptied() {
-        return ruling(Stream.concat(concerns.stream(), ofRoles(roles(), "stay")), ConcernKind::onDrain);
+        return Ruling.of(Stream.concat(concerns.stream(), ofRoles(roles(), "stay")), ConcernKind::onDrain);
     }
 
     /** Returns whether the cluster keeps its quorum and its data if the node shuts down now, once it is empty. */
     public Ruling mayGoDown() {
-        return ruling(concerns.stream(), ConcernKind::onReboot);
+        return Ruling.of(concerns.stream(), ConcernKind::onReboot);
     }
 
     /** Returns whether Windows could start one of the {@link #failovers} elsewhere if the node failed now. */
     public Ruling failsOver(RoleFit role) {
-        return ruling(Stream.concat(role.concern().stream(), concerns.stream()), ConcernKind::onFailover);
+        return Ruling.of(Stream.concat(role.concern().stream(), concerns.stream()), ConcernKind::onFailover);
     }
 
     /** Returns whether Windows could start all of the node's running roles elsewhere if the node failed now. */
     public Ruling allFailOver() {
-        return ruling(Stream.concat(concerns.stream(), ofRoles(failovers(), "stay down")), ConcernKind::onFailover);
+        return Ruling.of(Stream.concat(concerns.stream(), ofRoles(failovers(), "stay down")), ConcernKind::onFailover);
     }
 
-    private static Stream<Concern> ofRoles(List<RoleFit> roles, String fate) {
+    private static Stream<Finding<ConcernKind>> ofRoles(List<RoleFit> roles, String fate) {
         return roles.stream()
                 .filter(fit -> !fit.role().state().isAtRest())
                 .flatMap(fit -> fit.concern().stream().map(concern -> {
                     String verb = concern.kind() == ConcernKind.ROLE_UNKNOWN ? " may " : " would ";
                     String why = "role " + fit.role().name()
                             + (fit.is(ConcernKind.ROLE_BUSY) ? " cannot leave yet" : verb + fate) + ": "
-                            + concern.why();
-                    return new Concern(concern.kind(), concern.part(), why, concern.isLasting());
+                            + concern.text();
+                    return concern.withText(Printable.line(why));
                 }));
     }
 
     /** Returns the concerns of the whole cluster that have one of these effects on a drain. */
-    public List<Concern> onDrain(ConcernKind.Effect... effects) {
+    public List<Finding<ConcernKind>> onDrain(Finding.Effect... effects) {
         return concerns.stream()
                 .filter(concern -> List.of(effects).contains(concern.kind().onDrain()))
                 .toList();
-    }
-
-    private static Ruling ruling(Stream<Concern> concerns, Function<ConcernKind, ConcernKind.Effect> effect) {
-        TreeMap<Grade, List<Concern>> byGrade = concerns.collect(Collectors.groupingBy(
-                concern -> grade(effect.apply(concern.kind())), TreeMap::new, Collectors.toList()));
-        byGrade.put(Grade.YES, List.of());
-        return new Ruling(byGrade.lastKey(), byGrade.lastEntry().getValue());
-    }
-
-    private static Grade grade(ConcernKind.Effect effect) {
-        return switch (effect) {
-            case NONE, WARNS -> Grade.YES;
-            case UNCHECKED -> Grade.NOT_CHECKED;
-            case DEFEATS, BLOCKS -> Grade.NO;
-        };
     }
 }

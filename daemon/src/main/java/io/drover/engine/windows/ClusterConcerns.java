@@ -1,10 +1,10 @@
 package io.drover.engine.windows;
 
+import io.drover.model.Finding;
 import io.drover.model.report.Space;
 import io.drover.model.settings.Signal;
 import io.drover.model.text.Summaries;
 import io.drover.model.text.Words;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartLabels;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record ClusterConcerns(WindowsPicture picture) {
 
     /** Returns them with those first that explain others. */
-    public List<Concern> all() {
+    public List<Finding<ConcernKind>> all() {
         return Stream.of(
                         nodes(),
                         new StorageConcerns(picture).all(),
@@ -34,23 +34,23 @@ public record ClusterConcerns(WindowsPicture picture) {
                 .toList();
     }
 
-    private Stream<Concern> nodes() {
+    private Stream<Finding<ConcernKind>> nodes() {
         return cluster().nodes().stream().flatMap(node -> {
             String part = PartLabels.node(node.name());
             String name = part + " of its Windows cluster";
             if (node.state().isOut()) {
-                return Stream.of(new Concern(
-                        ConcernKind.NODE_OUT, part, name + " is " + node.state().text(), true));
+                return Stream.of(ConcernKind.NODE_OUT.found(
+                        part, name + " is " + node.state().text(), true));
             }
             boolean isExpected = picture.pausedByDrover().stream().anyMatch(node.name()::equalsIgnoreCase);
             return node.state().isPaused() && !isExpected
-                    ? Stream.of(new Concern(ConcernKind.NODE_PAUSED, part, name + " was paused outside Drover", true))
+                    ? Stream.of(ConcernKind.NODE_PAUSED.found(part, name + " was paused outside Drover", true))
                     : Stream.empty();
         });
     }
 
-    private Stream<Concern> quorum() {
-        Stream<Concern> failed = picture.parts(PartState.WITNESS_NOT_ONLINE).stream()
+    private Stream<Finding<ConcernKind>> quorum() {
+        Stream<Finding<ConcernKind>> failed = picture.parts(PartState.WITNESS_NOT_ONLINE).stream()
                 .map(witness -> {
                     boolean isNeeded = voters(witness)
                                     .filter(node -> !cluster().stateOf(node).isOut())
@@ -63,14 +63,14 @@ public record ClusterConcerns(WindowsPicture picture) {
                             "the witness of " + name() + " (" + witness.name() + ") is not online"
                                     + (isNeeded ? ", so the loss or reboot of one node can stop all roles" : ""));
                 });
-        Stream<Concern> missing = picture.parts(PartState.NO_WITNESS).stream()
+        Stream<Finding<ConcernKind>> missing = picture.parts(PartState.NO_WITNESS).stream()
                 .filter(none -> voters(none).count() == 2)
                 .map(none -> of(
                         none,
                         ConcernKind.NO_WITNESS,
                         PartLabels.witness(),
                         name() + " has two nodes and no witness, so the failure of one node can stop all roles"));
-        Stream<Concern> forced = picture.parts(PartState.QUORUM_FORCED).stream()
+        Stream<Finding<ConcernKind>> forced = picture.parts(PartState.QUORUM_FORCED).stream()
                 .map(part ->
                         of(part, ConcernKind.QUORUM_FORCED, PartLabels.quorum(), name() + " runs with forced quorum"));
         return Stream.of(
@@ -79,7 +79,7 @@ public record ClusterConcerns(WindowsPicture picture) {
     }
 
     /** A witness that fails together with a node is no third vote. */
-    private Stream<Concern> witnessServer() {
+    private Stream<Finding<ConcernKind>> witnessServer() {
         List<String> voters = picture.parts(Signal.WITNESS).stream()
                 .filter(part ->
                         part.state() == PartState.WITNESS_ONLINE || part.state() == PartState.WITNESS_NOT_ONLINE)
@@ -88,31 +88,30 @@ public record ClusterConcerns(WindowsPicture picture) {
                 .toList();
         boolean isNeeded = voters.size() == 2;
         String witness = "the file share witness of " + name();
-        Stream<Concern> onNode = picture.parts(PartState.WITNESS_ON_NODE).stream()
-                .map(share -> new Concern(
-                        isNeeded ? ConcernKind.NEEDED_WITNESS_ON_NODE : ConcernKind.WITNESS_INSIDE,
-                        PartLabels.witnessShare(),
-                        witness + " is served by its own node " + Summaries.names(share.nodes())
-                                + (isNeeded ? ", whose loss or reboot can stop all roles" : ""),
-                        true,
-                        voters.stream()
+        Stream<Finding<ConcernKind>> onNode = picture.parts(PartState.WITNESS_ON_NODE).stream()
+                .map(share -> (isNeeded ? ConcernKind.NEEDED_WITNESS_ON_NODE : ConcernKind.WITNESS_INSIDE)
+                        .found(
+                                PartLabels.witnessShare(),
+                                witness + " is served by its own node " + Summaries.names(share.nodes())
+                                        + (isNeeded ? ", whose loss or reboot can stop all roles" : ""),
+                                true)
+                        .withPeer(voters.stream()
                                 .filter(node -> isNeeded && !share.has(node))
                                 .findFirst()
                                 .orElse("")));
-        Stream<Concern> onVm = picture.parts(PartState.WITNESS_ON_VM).stream()
-                .map(vm -> new Concern(
-                        isNeeded ? ConcernKind.NEEDED_WITNESS_ON_VM : ConcernKind.WITNESS_INSIDE,
-                        PartLabels.witnessShare(),
-                        witness + " is served by its own VM " + vm.name()
-                                + (isNeeded ? ", so the failure of that VM's node can stop all roles" : ""),
-                        true,
-                        voters.stream()
+        Stream<Finding<ConcernKind>> onVm = picture.parts(PartState.WITNESS_ON_VM).stream()
+                .map(vm -> (isNeeded ? ConcernKind.NEEDED_WITNESS_ON_VM : ConcernKind.WITNESS_INSIDE)
+                        .found(
+                                PartLabels.witnessShare(),
+                                witness + " is served by its own VM " + vm.name()
+                                        + (isNeeded ? ", so the failure of that VM's node can stop all roles" : ""),
+                                true)
+                        .withPeer(voters.stream()
                                 .filter(node -> isNeeded && !vm.has(node))
                                 .findFirst()
                                 .orElse("")));
-        Stream<Concern> unknown = picture.parts(PartState.WITNESS_SERVER_UNKNOWN).stream()
-                .map(_ -> new Concern(
-                        ConcernKind.SIGNAL_UNKNOWN,
+        Stream<Finding<ConcernKind>> unknown = picture.parts(PartState.WITNESS_SERVER_UNKNOWN).stream()
+                .map(_ -> ConcernKind.SIGNAL_UNKNOWN.found(
                         PartLabels.witnessShare(),
                         "the server of " + witness + " could not be checked: Windows does not name its share",
                         false));
@@ -125,15 +124,12 @@ public record ClusterConcerns(WindowsPicture picture) {
                 : witness.nodes().stream();
     }
 
-    private Stream<Concern> volumes() {
-        Stream<Concern> inaccessible = cluster().volumes().stream()
+    private Stream<Finding<ConcernKind>> volumes() {
+        Stream<Finding<ConcernKind>> inaccessible = cluster().volumes().stream()
                 .filter(volume -> volume.state() == VolumeState.NO_ACCESS)
-                .map(volume -> new Concern(
-                        ConcernKind.VOLUME_WITHOUT_ACCESS,
-                        PartLabels.volume(volume.name()),
-                        withoutAccess(volume.name()),
-                        true));
-        Stream<Concern> full = picture.parts(PartState.VOLUME_SPACE).stream()
+                .map(volume -> ConcernKind.VOLUME_WITHOUT_ACCESS.found(
+                        PartLabels.volume(volume.name()), withoutAccess(volume.name()), true));
+        Stream<Finding<ConcernKind>> full = picture.parts(PartState.VOLUME_SPACE).stream()
                 .filter(volume -> new Space(volume.usedBytes(), volume.totalBytes()).isNearlyFull())
                 .map(volume -> of(
                         volume,
@@ -165,35 +161,32 @@ public record ClusterConcerns(WindowsPicture picture) {
                 .toList();
     }
 
-    private Stream<Concern> groups() {
+    private Stream<Finding<ConcernKind>> groups() {
         return picture.parts(PartState.GROUP_FAILED).stream().map(group -> inState(group, ConcernKind.GROUP_FAILED));
     }
 
     /** Without Storage Spaces Direct the storage and the pool need no query, so they are unknown only if that is too. */
-    private Stream<Concern> unknownSignals() {
+    private Stream<Finding<ConcernKind>> unknownSignals() {
         return Stream.of(Signal.values()).flatMap(signal -> {
             String part = PartLabels.of(signal);
             String unchecked = "the " + signal.subject() + " of " + cluster().name() + " could not be checked: ";
             if (picture.ignored().has(signal)) {
-                return Stream.of(new Concern(
-                        ConcernKind.SIGNAL_UNKNOWN,
-                        part,
-                        unchecked + "health.ignoredSignals has " + Words.of(signal),
-                        false));
+                return Stream.of(ConcernKind.SIGNAL_UNKNOWN.found(
+                        part, unchecked + "health.ignoredSignals has " + Words.of(signal), false));
             }
             boolean isNeeded = signal.isSlow()
                     || (signal == Signal.WITNESS && cluster().nodes().size() == 2);
             return picture.trouble(signal).stream()
                     .filter(_ -> signal != Signal.OWNERS)
-                    .map(trouble -> new Concern(
-                            isNeeded ? ConcernKind.NEEDED_SIGNAL_UNKNOWN : ConcernKind.SIGNAL_UNKNOWN,
-                            part,
-                            unchecked + trouble,
-                            picture.courses(signal).anyMatch(SignalReport.Course.UNREADABLE::equals)));
+                    .map(trouble -> (isNeeded ? ConcernKind.NEEDED_SIGNAL_UNKNOWN : ConcernKind.SIGNAL_UNKNOWN)
+                            .found(
+                                    part,
+                                    unchecked + trouble,
+                                    picture.courses(signal).anyMatch(SignalReport.Course.UNREADABLE::equals)));
         });
     }
 
-    private Concern inState(ObservedPart part, ConcernKind kind) {
+    private Finding<ConcernKind> inState(ObservedPart part, ConcernKind kind) {
         String named = PartLabels.of(part);
         return of(
                 part,
@@ -202,8 +195,8 @@ public record ClusterConcerns(WindowsPicture picture) {
                 name() + " reports " + named + " as " + part.state().words());
     }
 
-    private Concern of(ObservedPart part, ConcernKind kind, String named, String why) {
-        return new Concern(kind, named, why, picture.isLasting(part.state()));
+    private Finding<ConcernKind> of(ObservedPart part, ConcernKind kind, String named, String why) {
+        return kind.found(named, why, picture.isLasting(part.state()));
     }
 
     private String name() {

@@ -1,7 +1,7 @@
 package io.drover.engine.windows;
 
+import io.drover.model.Finding;
 import io.drover.model.settings.Signal;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartLabels;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 record NetworkConcerns(WindowsPicture picture) {
     private static final int ENOUGH = 2;
 
-    Stream<Concern> all() {
+    Stream<Finding<ConcernKind>> all() {
         return picture.parts(Signal.NETWORKS).stream().flatMap(part -> switch (part.state()) {
             case NETWORK_DOWN, NETWORK_PARTITIONED -> Stream.of(ofNetwork(part));
             case UNUSED_NETWORK_DOWN -> Stream.of(of(part, ConcernKind.UNUSED_NETWORK_DOWN, ""));
@@ -24,7 +24,7 @@ record NetworkConcerns(WindowsPicture picture) {
         });
     }
 
-    private Concern ofNetwork(ObservedPart network) {
+    private Finding<ConcernKind> ofNetwork(ObservedPart network) {
         if (isRemarked(network, PartState.NETWORK_OF_BMCS)) {
             return of(
                     network,
@@ -38,7 +38,7 @@ record NetworkConcerns(WindowsPicture picture) {
                 .filter(this::isExposed)
                 .toList();
         if (!exposed.isEmpty()) {
-            return of(network, ConcernKind.NETWORK_FAULT, "").exempting(exposed.size() == 1 ? exposed.getFirst() : "");
+            return of(network, ConcernKind.NETWORK_FAULT, "").withPeer(exposed.size() == 1 ? exposed.getFirst() : "");
         }
         // Adapters that never reach each other form a partitioned network, whatever they are called.
         return network.state() == PartState.NETWORK_PARTITIONED && !isRemarked(network, PartState.NETWORK_WAS_UP)
@@ -50,12 +50,12 @@ record NetworkConcerns(WindowsPicture picture) {
     }
 
     /** The interfaces of a node that is out are down with it. */
-    private Optional<Concern> ofInterface(ObservedPart part) {
+    private Optional<Finding<ConcernKind>> ofInterface(ObservedPart part) {
         String node = part.nodes().stream().findFirst().orElse("");
         return !node.isEmpty() && picture.cluster().stateOf(node).isOut()
                 ? Optional.empty()
                 : Optional.of(of(part, isExposed(node) ? ConcernKind.NETWORK_FAULT : ConcernKind.SPARE_NETWORK_LOST, "")
-                        .exempting(node));
+                        .withPeer(node));
     }
 
     /** Returns false only if every reading shows that the node has enough networks that work. */
@@ -73,10 +73,9 @@ record NetworkConcerns(WindowsPicture picture) {
         return picture.parts(remark).stream().anyMatch(part -> part.name().equals(network.name()));
     }
 
-    private Concern of(ObservedPart part, ConcernKind kind, String more) {
+    private Finding<ConcernKind> of(ObservedPart part, ConcernKind kind, String more) {
         String named = PartLabels.of(part);
-        return new Concern(
-                kind,
+        return kind.found(
                 named,
                 "the Windows cluster " + picture.cluster().name() + " reports " + named + " as "
                         + part.state().words() + more,

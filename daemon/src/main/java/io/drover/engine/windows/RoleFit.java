@@ -1,11 +1,11 @@
 package io.drover.engine.windows;
 
 import io.drover.engine.placement.MoveAnswer;
+import io.drover.model.Finding;
 import io.drover.model.problem.MoveObstacles;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.RoleObstacles;
 import io.drover.model.vm.MoveCondition;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.WindowsCluster;
 import java.util.Collections;
@@ -25,7 +25,7 @@ public record RoleFit(
         WindowsCluster.Role role,
         long memoryBytes,
         Optional<String> target,
-        Optional<Concern> concern,
+        Optional<Finding<ConcernKind>> concern,
         Map<MoveCondition, MoveAnswer> causes) {
 
     public RoleFit {
@@ -42,6 +42,6 @@ public record RoleFit(
                 .flatMap(answer -> answer.obstacle().stream())
                 .findFirst()
                 .orElseGet(RoleObstacles::noOtherNode);
-        return concern.map(found -> MoveObstacles.worded(first, found.why()).holding(role.vm()));
+        return concern.map(found -> MoveObstacles.worded(first, found.text()).holding(role.vm()));
     }
 }

@@ -5,12 +5,12 @@ import io.drover.engine.placement.MoveAnswer;
 import io.drover.engine.placement.MoveQuestion;
 import io.drover.engine.placement.MoveRule;
 import io.drover.engine.placement.MoveVerdict;
+import io.drover.model.Finding;
 import io.drover.model.Grade;
 import io.drover.model.problem.RoleObstacles;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.MoveCondition;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.WindowsCluster;
@@ -211,7 +211,7 @@ final class RolePlacement {
         return new RoleFit(role, questions.memory(role), Optional.empty(), concern(role, kind, why), causes);
     }
 
-    private static Optional<Concern> concern(Role role, ConcernKind kind, String why) {
-        return Optional.of(new Concern(kind, PartLabels.role(role.group()), why, false));
+    private static Optional<Finding<ConcernKind>> concern(Role role, ConcernKind kind, String why) {
+        return Optional.of(kind.found(PartLabels.role(role.group()), why, false));
     }
 }

@@ -1,10 +1,10 @@
 package io.drover.engine.windows;
 
+import io.drover.model.Finding;
 import io.drover.model.report.Space;
 import io.drover.model.settings.Signal;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Summaries;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartLabels;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Judges the virtual disks and the pool of Storage Spaces Direct. Pure. */
 record StorageConcerns(WindowsPicture picture) {
 
-    Stream<Concern> all() {
+    Stream<Finding<ConcernKind>> all() {
         return Stream.of(
                         named(
                                 PartState.VIRTUAL_DISK_INACCESSIBLE,
@@ -39,7 +39,7 @@ record StorageConcerns(WindowsPicture picture) {
                 .flatMap(Optional::stream);
     }
 
-    private Optional<Concern> lackOfRedundancy() {
+    private Optional<Finding<ConcernKind>> lackOfRedundancy() {
         List<ObservedPart> damaged = picture.parts(Signal.STORAGE).stream()
                 .filter(part -> part.state().lacksRedundancy())
                 .toList();
@@ -50,8 +50,9 @@ record StorageConcerns(WindowsPicture picture) {
         String why = "the storage of " + picture.cluster().name() + " lacks redundancy"
                 + (disks.isEmpty() ? "" : " on " + names(disks)) + progress(damaged);
         boolean isLasting = damaged.stream().map(ObservedPart::state).anyMatch(picture::isLasting);
-        return Optional.of(new Concern(
-                kindOfLack(), PartLabels.storage(), why, isLasting, onlyCause().orElse("")));
+        return Optional.of(kindOfLack()
+                .found(PartLabels.storage(), why, isLasting)
+                .withPeer(onlyCause().orElse("")));
     }
 
     private ConcernKind kindOfLack() {
@@ -127,7 +128,7 @@ record StorageConcerns(WindowsPicture picture) {
     }
 
     /** A pool stays healthy until its last byte is allocated. Fixed virtual disks are meant to fill all but a reserve. */
-    private Optional<Concern> lackOfSpace() {
+    private Optional<Finding<ConcernKind>> lackOfSpace() {
         long disk = picture.parts(PartState.POOL_DISK_LARGEST).stream()
                 .mapToLong(ObservedPart::totalBytes)
                 .max()
@@ -139,19 +140,21 @@ record StorageConcerns(WindowsPicture picture) {
                 .filter(space -> space.totalBytes() > 0
                         && (space.totalBytes() - space.usedBytes() < disk || (!thin.isEmpty() && space.isNearlyFull())))
                 .findFirst()
-                .map(space -> new Concern(
-                        thin.isEmpty() ? ConcernKind.POOL_WITHOUT_RESERVE : ConcernKind.POOL_FULL,
-                        PartLabels.poolSpace(),
-                        "the storage pool of " + picture.cluster().name() + " has " + space.left()
-                                + (thin.isEmpty()
-                                        ? ", which is too little to repair the loss of a disk; add disks, or remove a volume"
-                                        : ", and the VMs on the thin " + (thin.size() == 1 ? "volume " : "volumes ")
-                                                + names(thin) + " pause when it is full"),
-                        true));
+                .map(space -> (thin.isEmpty() ? ConcernKind.POOL_WITHOUT_RESERVE : ConcernKind.POOL_FULL)
+                        .found(
+                                PartLabels.poolSpace(),
+                                "the storage pool of " + picture.cluster().name() + " has " + space.left()
+                                        + (thin.isEmpty()
+                                                ? ", which is too little to repair the loss of a disk; add disks, or"
+                                                        + " remove a volume"
+                                                : ", and the VMs on the thin "
+                                                        + (thin.size() == 1 ? "volume " : "volumes ") + names(thin)
+                                                        + " pause when it is full"),
+                                true));
     }
 
     /** Windows does not always say whose disk it is. Any node that is out may then explain it. */
-    private Optional<Concern> lostDisks() {
+    private Optional<Finding<ConcernKind>> lostDisks() {
         List<String> out = absentNodes().stream()
                 .filter(node -> node.state().isOut())
                 .map(WindowsCluster.Node::name)
@@ -162,26 +165,25 @@ record StorageConcerns(WindowsPicture picture) {
         return named(lost, ConcernKind.POOL_DISK_LOST, PartLabels.poolDisks());
     }
 
-    private Optional<Concern> warning() {
+    private Optional<Finding<ConcernKind>> warning() {
         boolean isExplained = lackOfRedundancy().isPresent()
                 || picture.has(PartState.POOL_DISK_LOST)
                 || picture.has(PartState.POOL_DISK_IN_MAINTENANCE);
         return named(PartState.POOL_DISK_WARNING, ConcernKind.POOL_WARNING, PartLabels.poolHealth())
                 .or(() -> named(PartState.POOL_WARNING, ConcernKind.POOL_WARNING, PartLabels.poolHealth())
                         .filter(_ -> !isExplained))
-                .filter(Concern::isLasting);
+                .filter(Finding::isLasting);
     }
 
-    private Optional<Concern> named(PartState state, ConcernKind kind, String part) {
+    private Optional<Finding<ConcernKind>> named(PartState state, ConcernKind kind, String part) {
         return named(picture.parts(state), kind, part);
     }
 
-    private Optional<Concern> named(List<ObservedPart> parts, ConcernKind kind, String part) {
+    private Optional<Finding<ConcernKind>> named(List<ObservedPart> parts, ConcernKind kind, String part) {
         return parts.stream()
                 .map(ObservedPart::state)
                 .findFirst()
-                .map(state -> new Concern(
-                        kind,
+                .map(state -> kind.found(
                         part,
                         "the storage of " + picture.cluster().name() + " reports " + state.part()
                                 + (parts.size() == 1 ? " " : "s ") + names(parts) + " as " + words(state),

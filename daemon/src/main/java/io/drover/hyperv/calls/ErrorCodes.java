@@ -8,8 +8,7 @@ import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimResult;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Objection;
-import io.drover.model.event.Severity;
+import io.drover.model.Finding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -319,8 +318,8 @@ public final class ErrorCodes {
     }
 
     /** Creates an objection to a move from a problem that a host reported. */
-    public static Objection objection(HypervProblem problem, String evidence) {
-        return new Objection(problem.name(), text(problem, evidence), problem.remedy(), severity(problem));
+    public static Finding<String> objection(HypervProblem problem, String evidence) {
+        return Finding.of(problem.name(), effect(problem), text(problem, evidence), problem.remedy());
     }
 
     /**
@@ -328,20 +327,20 @@ public final class ErrorCodes {
      *
      * @param figures may be empty
      */
-    public static Objection finding(HypervProblem problem, String figures) {
+    public static Finding<String> finding(HypervProblem problem, String figures) {
         String text = problem.cause() + (figures.isEmpty() ? "" : ": " + figures);
-        return new Objection(problem.name(), text, problem.remedy(), severity(problem));
+        return Finding.of(problem.name(), effect(problem), text, problem.remedy());
     }
 
     /** A temporarily busy host is no reason not to try. */
-    private static Severity severity(HypervProblem problem) {
-        return problem == HypervProblem.BUSY_RETRY ? Severity.WARNING : Severity.ERROR;
+    private static Finding.Effect effect(HypervProblem problem) {
+        return problem == HypervProblem.BUSY_RETRY ? Finding.Effect.WARNS : Finding.Effect.DEFEATS;
     }
 
     /** Creates a warning from a host's message about a move it would accept. */
-    public static Objection remark(HostError error) {
+    public static Finding<String> remark(HostError error) {
         HypervProblem problem = of(List.of(error));
-        return new Objection(problem.name(), text(problem, error.text()), problem.remedy(), Severity.WARNING);
+        return Finding.warning(problem.name(), text(problem, error.text()), problem.remedy());
     }
 
     public static HypervisorException exception(String what, List<HostError> errors) {

@@ -17,11 +17,11 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HostFiles;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
+import io.drover.model.Finding;
 import io.drover.model.VmId;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
@@ -262,7 +262,7 @@ public final class HypervMigration implements LiveMigration {
     }
 
     @Override
-    public List<Objection> check(
+    public List<Finding<String>> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
         return new MoveCheck(
                         source(), vm, target, plan, counterpart, calls.timer().in(within))
@@ -270,7 +270,7 @@ public final class HypervMigration implements LiveMigration {
     }
 
     @Override
-    public List<Objection> compare(byte[] guest) {
+    public List<Finding<String>> compare(byte[] guest) {
         return SystemCompatibility.judge(calls, guest);
     }
 

@@ -13,9 +13,9 @@ import io.drover.hyperv.wsman.CimResult;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.hypervisor.Objection;
+import io.drover.hypervisor.MoveFindings;
 import io.drover.hypervisor.Reception;
-import io.drover.model.event.Severity;
+import io.drover.model.Finding;
 import io.drover.model.vm.ProcessorVector;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
@@ -75,7 +75,7 @@ final class MoveCheck {
      *
      * @throws HypervisorException if the host cannot be queried or times out
      */
-    List<Objection> objections() {
+    List<Finding<String>> objections() {
         Optional<SystemFacts> now = source.host().find(vm.id());
         if (now.isEmpty()) {
             return List.of(ErrorCodes.finding(HypervProblem.NOT_FOUND, ""));
@@ -97,16 +97,16 @@ final class MoveCheck {
         if (isDone(request, guid)) {
             return List.of();
         }
-        List<Objection> said = ask(request);
+        List<Finding<String>> said = ask(request);
         return withSwitches(withProcessors(said, guid), guid);
     }
 
     /** Converts a plan that does not fit the VM into an objection. Rethrows other failures. */
-    private static Objection unfit(HypervisorException failure) {
+    private static Finding<String> unfit(HypervisorException failure) {
         if (failure.kind() != Kind.REFUSED) {
             throw failure;
         }
-        return Objection.blocking(HypervProblem.STORAGE.name(), HostMove.text(failure), failure.remedy());
+        return Finding.defeating(HypervProblem.STORAGE.name(), HostMove.text(failure), failure.remedy());
     }
 
     /** Returns whether this is a storage-only move whose files are all in place already. */
@@ -116,13 +116,13 @@ final class MoveCheck {
                 && StorageMoving.isFolderRight(source.registration(), guid, plan);
     }
 
-    private List<Objection> ask(MoveRequest request) {
+    private List<Finding<String>> ask(MoveRequest request) {
         CimResult result;
         try {
             result = source.calls().callOrThrow(request.call("CheckVirtualSystemIsMigratable"));
         } catch (CimException e) {
             HypervProblem problem = ErrorCodes.of(e);
-            return List.of(Objection.notKnown(
+            return List.of(MoveFindings.notKnown(
                     "the host rejects the check: " + e.getMessage(), e.remedy().orElse(problem.remedy())));
         }
         if (result.returnValue() == HostCalls.DONE) {
@@ -138,7 +138,7 @@ final class MoveCheck {
                         HypervProblem.INVALID_CALL, "the host started a job but did not return its ID")));
     }
 
-    private List<Objection> follow(CimReference job) {
+    private List<Finding<String>> follow(CimReference job) {
         try {
             return outcome(job);
         } catch (HypervisorException e) {
@@ -147,12 +147,12 @@ final class MoveCheck {
         }
     }
 
-    private List<Objection> outcome(CimReference job) {
+    private List<Finding<String>> outcome(CimReference job) {
         while (true) {
             JobView view = source.calls().poll(job);
             switch (view.stage()) {
                 case GONE -> {
-                    return List.of(Objection.notKnown(
+                    return List.of(MoveFindings.notKnown(
                             "the host no longer has the job of the compatibility check", "ask once more"));
                 }
                 case SUCCEEDED -> {
@@ -176,7 +176,7 @@ final class MoveCheck {
         }
     }
 
-    private List<Objection> explain(List<HostError> errors) {
+    private List<Finding<String>> explain(List<HostError> errors) {
         List<HostError> causes = ErrorCodes.causes(errors);
         if (causes.isEmpty()) {
             return List.of(ErrorCodes.objection(
@@ -196,8 +196,8 @@ final class MoveCheck {
     }
 
     /** The source host only compares names; a real move would connect a planned VM to a substitute switch. */
-    private List<Objection> withSwitches(List<Objection> said, String guid) {
-        Predicate<Objection> isSwitch = each -> each.problem().equals(HypervProblem.INCOMPATIBLE_SWITCH.name());
+    private List<Finding<String>> withSwitches(List<Finding<String>> said, String guid) {
+        Predicate<Finding<String>> isSwitch = each -> each.kind().equals(HypervProblem.INCOMPATIBLE_SWITCH.name());
         if (said.stream().noneMatch(isSwitch)) {
             return said;
         }
@@ -205,45 +205,44 @@ final class MoveCheck {
         if (!networks.containsAll(needed)) {
             return said;
         }
-        Objection mended = new Objection(
+        Finding<String> mended = Finding.warning(
                 HypervProblem.INCOMPATIBLE_SWITCH.name(),
                 "not all of " + String.join(", ", needed)
                         + " are at the target, whose hypervisor.switches names others",
-                "no action is needed if those are the right switches",
-                Severity.WARNING);
+                "no action is needed if those are the right switches");
         return Stream.concat(said.stream().filter(isSwitch.negate()), Stream.of(mended))
                 .toList();
     }
 
-    private List<Objection> withProcessors(List<Objection> said, String guid) {
+    private List<Finding<String>> withProcessors(List<Finding<String>> said, String guid) {
         // An incompatible processor has no code of its own either, so it may hide behind any refusal.
         boolean isCompared = said.stream()
-                .noneMatch(each -> each.severity() == Severity.ERROR
-                        || each.problem().equals(Objection.NOT_KNOWN)
-                        || each.problem().equals(HypervProblem.BUSY_RETRY.name()));
-        boolean isNamed = said.stream().anyMatch(each -> each.problem().equals(HypervProblem.INCOMPATIBLE_CPU.name()));
+                .noneMatch(each -> each.rulesOut()
+                        || each.kind().equals(MoveFindings.NOT_KNOWN)
+                        || each.kind().equals(HypervProblem.BUSY_RETRY.name()));
+        boolean isNamed = said.stream().anyMatch(each -> each.kind().equals(HypervProblem.INCOMPATIBLE_CPU.name()));
         if (isCompared || isNamed || target.isEmpty()) {
             return said;
         }
-        List<Objection> all = new ArrayList<>(said);
+        List<Finding<String>> all = new ArrayList<>(said);
         try {
             all.addAll(counterpart.compare(SystemCompatibility.read(source.calls(), HostCalls.vm(guid))));
         } catch (HypervisorException e) {
             if (!counterpart.equals(Counterpart.NONE)) {
-                all.add(Objection.notKnown(
+                all.add(MoveFindings.notKnown(
                         "whether the target's processor suits the virtual machine, but for "
                                 + (processors.isEmpty() ? "nothing" : "its vectors") + ": " + HostMove.text(e),
                         e.remedy()));
             }
             misfit(guid).ifPresent(all::add);
         }
-        if (all.stream().anyMatch(each -> each.problem().equals(HypervProblem.INCOMPATIBLE_CPU.name()))) {
-            all.removeIf(each -> each.problem().equals(HypervProblem.UNKNOWN.name()));
+        if (all.stream().anyMatch(each -> each.kind().equals(HypervProblem.INCOMPATIBLE_CPU.name()))) {
+            all.removeIf(each -> each.kind().equals(HypervProblem.UNKNOWN.name()));
         }
         return List.copyOf(all);
     }
 
-    private Optional<Objection> misfit(String guid) {
+    private Optional<Finding<String>> misfit(String guid) {
         if (processors.isEmpty()) {
             return Optional.empty();
         }

@@ -11,9 +11,8 @@ import io.drover.hyperv.host.CompatibilityVectors;
 import io.drover.hyperv.host.MigrationService;
 import io.drover.hyperv.host.MigrationService.State;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
-import io.drover.model.event.Severity;
+import io.drover.model.Finding;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ final class ReceptionCheck {
      * @param isAwaited whether the VM is already expected here
      */
     Reception reception(VmSpec vm, StoragePlan plan, String name, boolean isAwaited) {
-        List<Objection> objections = new ArrayList<>();
+        List<Finding<String>> objections = new ArrayList<>();
         present(vm, isAwaited).ifPresent(objections::add);
         memory(vm).ifPresent(objections::add);
         capacity.unsupportedVersion(vm)
@@ -72,7 +71,7 @@ final class ReceptionCheck {
         return new Reception(Endpoint.of(name, addresses).text(), processors(), List.copyOf(networks), objections);
     }
 
-    private Optional<Objection> memory(VmSpec vm) {
+    private Optional<Finding<String>> memory(VmSpec vm) {
         Memory memory = capacity.memory();
         String needs = "it needs " + (vm.memory() >> MEBI) + " MiB, ";
         if (vm.memory() > memory.free()) {
@@ -82,15 +81,14 @@ final class ReceptionCheck {
         if (vm.memory() <= memory.largestNode() || capacity.isSpanning()) {
             return Optional.empty();
         }
-        return Optional.of(new Objection(
+        return Optional.of(Finding.warning(
                 HypervProblem.NO_RESOURCES.name(),
                 needs + "the largest NUMA node has " + (memory.largestNode() >> MEBI)
                         + " MiB free, and memory may not span nodes: it fits only if it has virtual NUMA nodes that do",
-                "free memory, or Set-VMHost -NumaSpanningEnabled $true and restart the service vmms",
-                Severity.WARNING));
+                "free memory, or Set-VMHost -NumaSpanningEnabled $true and restart the service vmms"));
     }
 
-    private Optional<Objection> present(VmSpec vm, boolean isAwaited) {
+    private Optional<Finding<String>> present(VmSpec vm, boolean isAwaited) {
         if (isAwaited) {
             // Not "already there", which would make the source treat its own registration as stale.
             return Optional.of(ErrorCodes.finding(HypervProblem.INVALID_STATE, "this host is already expecting it"));
@@ -103,7 +101,7 @@ final class ReceptionCheck {
             if (e.kind() != HypervisorException.Kind.REFUSED) {
                 throw e;
             }
-            return Optional.of(Objection.blocking(HypervProblem.ALREADY_THERE.name(), HostMove.text(e), e.remedy()));
+            return Optional.of(Finding.defeating(HypervProblem.ALREADY_THERE.name(), HostMove.text(e), e.remedy()));
         }
     }
 

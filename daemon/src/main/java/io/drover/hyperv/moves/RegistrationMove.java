@@ -57,7 +57,7 @@ final class RegistrationMove {
     }
 
     private static boolean hasIt(Reception there) {
-        return there.objections().stream().anyMatch(each -> each.problem().equals(HypervProblem.ALREADY_THERE.name()));
+        return there.objections().stream().anyMatch(each -> each.kind().equals(HypervProblem.ALREADY_THERE.name()));
     }
 
     /**

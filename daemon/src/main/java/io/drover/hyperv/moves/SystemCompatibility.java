@@ -11,7 +11,7 @@ import io.drover.hyperv.wsman.CimResult;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.hypervisor.Objection;
+import io.drover.model.Finding;
 import java.util.List;
 
 /**
@@ -63,7 +63,7 @@ final class SystemCompatibility {
      * @param info the result of {@link #read} on the system's host
      * @throws HypervisorException if the host cannot interpret it or does not respond
      */
-    static List<Objection> judge(HostCalls calls, byte[] info) {
+    static List<Finding<String>> judge(HostCalls calls, byte[] info) {
         String what = "cannot check " + info.length + " bytes of compatibility information";
         if (info.length == 0 || info.length > BYTES_MAX) {
             throw new HypervisorException(
@@ -92,7 +92,7 @@ final class SystemCompatibility {
     }
 
     /** Falls back on the return value's meaning if a reason has no known code. */
-    private static Objection objection(HostError reason) {
+    private static Finding<String> objection(HostError reason) {
         HypervProblem known = ErrorCodes.of(List.of(reason));
         return ErrorCodes.objection(
                 known == HypervProblem.UNKNOWN ? HypervProblem.INCOMPATIBLE_CPU : known, reason.text());

@@ -1,12 +1,12 @@
 package io.drover.hyperv.setup;
 
-import io.drover.hyperv.setup.Finding.State;
+import io.drover.model.Finding;
+import io.drover.model.Finding.Effect;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -20,7 +20,7 @@ final class PairVerification {
 
     private final HostView source;
     private final MoveTarget target;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<Finding<String>> findings = new ArrayList<>();
 
     private PairVerification(HostView source, MoveTarget target) {
         this.source = source;
@@ -32,7 +32,7 @@ final class PairVerification {
      *
      * @param trials the trial moves; those of other pairs are ignored
      */
-    static List<Finding> of(HostView source, MoveTarget target, List<MoveTrial> trials) {
+    static List<Finding<String>> of(HostView source, MoveTarget target, List<MoveTrial> trials) {
         PairVerification pair = new PairVerification(source, target);
         pair.versions();
         pair.vmVersions();
@@ -48,21 +48,23 @@ final class PairVerification {
     }
 
     private void ok(String check, String text) {
-        findings.add(Finding.ok(check, source.fullName(), Optional.of(target.fullName()), text));
+        add(check, Effect.NONE, text, "");
     }
 
-    private void add(String check, State state, String text, String remedy) {
-        findings.add(new Finding(check, source.fullName(), Optional.of(target.fullName()), state, text, remedy));
+    private void add(String check, Effect effect, String text, String remedy) {
+        findings.add(
+                Finding.of(check, effect, text, remedy).about(source.fullName()).withPeer(target.fullName()));
     }
 
     private void versions() {
         if (isOlder(target.version(), source.version())) {
             add(
                     "version",
-                    State.WARNING,
+                    Effect.WARNS,
                     "it has Windows " + target.version() + ", the source " + source.version()
                             + ": a VM of a newer version cannot go there",
-                    "Get-VMHostSupportedVersion at the target; do not raise the versions of VMs before all hosts are alike");
+                    "Get-VMHostSupportedVersion at the target; do not raise the versions of VMs before all hosts are"
+                            + " alike");
         }
     }
 
@@ -88,7 +90,7 @@ final class PairVerification {
             if (!tooNew.isEmpty()) {
                 add(
                         "VM versions",
-                        State.BLOCKED,
+                        Effect.DEFEATS,
                         "its Windows knows configuration versions up to " + newest
                                 + ", and VMs of the source have newer ones: " + String.join(", ", tooNew),
                         "upgrade Windows at the target; a VM's version cannot be lowered, but you can create a"
@@ -97,7 +99,7 @@ final class PairVerification {
             if (!tooOld.isEmpty()) {
                 add(
                         "VM versions",
-                        State.BLOCKED,
+                        Effect.DEFEATS,
                         "its Windows knows configuration versions from " + oldest
                                 + ", and VMs of the source have older ones: " + String.join(", ", tooOld),
                         "shut those VMs down, and raise their version with: Update-VMVersion");
@@ -119,7 +121,7 @@ final class PairVerification {
         if (!source.processorMaker().equals(target.processorMaker())) {
             add(
                     "processors",
-                    State.BLOCKED,
+                    Effect.DEFEATS,
                     "its processors are made by " + target.processorMaker() + ", those of the source by "
                             + source.processorMaker() + ": no VM can move while it runs",
                     "use hosts with processors from one manufacturer; otherwise VMs can move only while they"
@@ -133,7 +135,7 @@ final class PairVerification {
         if (!missing.isEmpty()) {
             add(
                     "switches",
-                    State.BLOCKED,
+                    Effect.DEFEATS,
                     "VMs of the source are connected to " + quoted(missing) + ", and it has "
                             + (target.switches().isEmpty() ? "no switch" : quoted(target.switches())),
                     "New-VMSwitch with that name at the target, or hypervisor.switches in the file of its agent names"
@@ -148,11 +150,11 @@ final class PairVerification {
     private void domains() {
         boolean isWorkgroup = source.domain().isEmpty() || target.domain().isEmpty();
         if (isWorkgroup && !source.domain().equals(target.domain())) {
-            add("domain", State.BLOCKED, "only one of the two is in a domain", "join both hosts to one domain");
+            add("domain", Effect.DEFEATS, "only one of the two is in a domain", "join both hosts to one domain");
         } else if (!isWorkgroup && !source.domain().equals(target.domain())) {
             add(
                     "domain",
-                    State.WARNING,
+                    Effect.WARNS,
                     "it is in domain '" + target.domain() + "', the source in '" + source.domain() + "'",
                     "both domains have to trust each other; delegation across them is set at the target's account");
         }
@@ -165,7 +167,7 @@ final class PairVerification {
                 && !target.subnets().isEmpty()) {
             add(
                     "networks",
-                    State.WARNING,
+                    Effect.WARNS,
                     "the two hosts have no migration network in common, so migration traffic goes through a"
                             + " router",
                     "drover host setup --network SUBNET, the same for all hosts");
@@ -173,11 +175,11 @@ final class PairVerification {
     }
 
     private void trial(MoveTrial trial) {
-        State state = switch (trial.outcome()) {
-            case POSSIBLE -> State.OK;
-            case OWN_OBSTACLE -> State.WARNING;
-            case IMPOSSIBLE -> State.BLOCKED;
-            case NOT_TRIED -> State.UNKNOWN;
+        Effect effect = switch (trial.outcome()) {
+            case POSSIBLE -> Effect.NONE;
+            case OWN_OBSTACLE -> Effect.WARNS;
+            case IMPOSSIBLE -> Effect.DEFEATS;
+            case NOT_TRIED -> Effect.UNCHECKED;
         };
         String text = switch (trial.outcome()) {
             case POSSIBLE -> "VM '" + trial.vm() + "' could move there: delegation, names, ports and storage are right";
@@ -188,6 +190,8 @@ final class PairVerification {
                         + " whether it reaches the target by name and at TCP 6600, and the storage of VMs";
         };
         String remedy = trial.outcome() == MoveTrial.Outcome.NOT_TRIED ? TRY_WITH : trial.remedy();
-        findings.add(new Finding("trial move", trial.source(), Optional.of(trial.target()), state, text, remedy));
+        findings.add(Finding.of("trial move", effect, text, remedy)
+                .about(trial.source())
+                .withPeer(trial.target()));
     }
 }

@@ -1,15 +1,18 @@
 package io.drover.hyperv.setup;
 
 import io.drover.config.MigrationSettings.Authentication;
-import io.drover.hyperv.setup.Finding.State;
+import io.drover.model.Finding;
+import io.drover.model.Finding.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Finds obstacles to moves between hosts, for each host and each ordered pair. The checks cover what Microsoft's setup
- * guide leaves to the administrator, and the causes of the errors it lists.
+ * Checks whether VMs can move between hosts, for each host and each ordered pair. The checks cover what Microsoft's
+ * setup guide leaves to the administrator, and the causes of the errors it lists.
+ *
+ * <p>A finding's kind is the name of its check, and its subject is the host. For a pair, its peer is the receiving
+ * host.
  */
 public final class Verification {
     /** The largest clock skew Kerberos accepts (the Active Directory default). */
@@ -20,7 +23,7 @@ public final class Verification {
 
     private static final String SERVER_2025 = "10.0.26100";
 
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<Finding<String>> findings = new ArrayList<>();
 
     private Verification() {}
 
@@ -30,7 +33,7 @@ public final class Verification {
      * @param hosts the hosts that answered
      * @param trials the trial moves between them
      */
-    public static List<Finding> of(List<HostView> hosts, List<MoveTrial> trials) {
+    public static List<Finding<String>> of(List<HostView> hosts, List<MoveTrial> trials) {
         Verification verification = new Verification();
         hosts.forEach(verification::host);
         for (HostView source : hosts) {
@@ -44,19 +47,19 @@ public final class Verification {
     }
 
     /** Returns the findings for one host, and then for its moves to each target. */
-    public static List<Finding> of(HostView source, List<MoveTarget> targets, List<MoveTrial> trials) {
+    public static List<Finding<String>> of(HostView source, List<MoveTarget> targets, List<MoveTrial> trials) {
         Verification verification = new Verification();
         verification.host(source);
         targets.forEach(target -> verification.findings.addAll(PairVerification.of(source, target, trials)));
         return List.copyOf(verification.findings);
     }
 
-    private void add(String check, HostView host, State state, String text, String remedy) {
-        findings.add(new Finding(check, host.fullName(), Optional.empty(), state, text, remedy));
+    private void add(String check, HostView host, Effect effect, String text, String remedy) {
+        findings.add(Finding.of(check, effect, text, remedy).about(host.fullName()));
     }
 
     private void ok(String check, HostView host, String text) {
-        findings.add(Finding.ok(check, host.fullName(), Optional.empty(), text));
+        add(check, host, Effect.NONE, text, "");
     }
 
     private void host(HostView host) {
@@ -78,7 +81,7 @@ public final class Verification {
         if (host.settings().isEnabled()) {
             ok("enabled", host, "live migrations are enabled");
         } else {
-            add("enabled", host, State.BLOCKED, "live migrations are disabled", "drover host setup");
+            add("enabled", host, Effect.DEFEATS, "live migrations are disabled", "drover host setup");
         }
     }
 
@@ -88,7 +91,7 @@ public final class Verification {
             add(
                     "domain",
                     host,
-                    State.BLOCKED,
+                    Effect.DEFEATS,
                     "it is in no domain, and before Windows Server 2025 VMs cannot be live migrated in a"
                             + " workgroup",
                     "join the host to the domain of the others, or upgrade it");
@@ -96,9 +99,10 @@ public final class Verification {
             add(
                     "domain",
                     host,
-                    State.BLOCKED,
+                    Effect.DEFEATS,
                     "it is in no domain and in no workgroup cluster, whose certificates would authenticate migrations",
-                    "give all hosts the same local account, then: New-Cluster -AdministrativeAccessPoint DNS; add no VMs to it");
+                    "give all hosts the same local account, then: New-Cluster -AdministrativeAccessPoint DNS; add no"
+                            + " VMs to it");
         } else {
             ok("domain", host, "it is in a workgroup cluster; the agent's account must be the same on all hosts");
         }
@@ -112,14 +116,14 @@ public final class Verification {
             add(
                     "authentication",
                     host,
-                    State.BLOCKED,
+                    Effect.DEFEATS,
                     "CredSSP, and Credential Guard keeps credentials from being passed on",
                     "drover host setup --authentication kerberos, and constrained delegation");
         } else {
             add(
                     "authentication",
                     host,
-                    State.BLOCKED,
+                    Effect.DEFEATS,
                     "CredSSP: only somebody who is signed in at this host can move VMs, and an agent is not",
                     "drover host setup --authentication kerberos, and constrained delegation");
         }
@@ -130,7 +134,7 @@ public final class Verification {
             add(
                     "networks",
                     host,
-                    State.BLOCKED,
+                    Effect.DEFEATS,
                     "no address of the host is in a migration network",
                     "drover host setup --network SUBNET");
             return;
@@ -140,7 +144,7 @@ public final class Verification {
             add(
                     "networks",
                     host,
-                    State.UNKNOWN,
+                    Effect.UNCHECKED,
                     listening + "; port 6600 is not reached from here, which is fine if that network is isolated",
                     "open TCP 6600 between the hosts");
         } else {
@@ -152,7 +156,7 @@ public final class Verification {
         if (host.differences().isEmpty()) {
             ok("settings", host, "as configured");
         }
-        host.differences().forEach(each -> add("settings", host, State.WARNING, each.text(), "drover host setup"));
+        host.differences().forEach(each -> add("settings", host, Effect.WARNS, each.text(), "drover host setup"));
     }
 
     private void clock(HostView host) {
@@ -160,9 +164,9 @@ public final class Verification {
         String text = "its clock differs by " + seconds(off) + " s from that of this machine";
         String remedy = "w32tm /resync; all hosts take the time from their domain";
         if (off.compareTo(CLOCK_MAX) > 0) {
-            add("clock", host, State.BLOCKED, text + ", and Kerberos allows 300 s", remedy);
+            add("clock", host, Effect.DEFEATS, text + ", and Kerberos allows 300 s", remedy);
         } else if (off.compareTo(CLOCK_NOTICED) > 0) {
-            add("clock", host, State.WARNING, text, remedy);
+            add("clock", host, Effect.WARNS, text, remedy);
         } else {
             ok("clock", host, text);
         }
@@ -179,9 +183,10 @@ public final class Verification {
             add(
                     "storage",
                     host,
-                    State.BLOCKED,
+                    Effect.DEFEATS,
                     each,
-                    "give the agents' account and the host's computer account full control of the share and of the folder");
+                    "give the agents' account and the host's computer account full control of the share and of the"
+                            + " folder");
         }
     }
 
@@ -190,7 +195,7 @@ public final class Verification {
             add(
                     "start action",
                     host,
-                    State.WARNING,
+                    Effect.WARNS,
                     "it would start the clustered VM '" + each + "' by itself",
                     "drover host setup, or Set-VM -AutomaticStartAction Nothing");
         }

@@ -19,8 +19,8 @@ import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.ScratchRemovals;
+import io.drover.model.Finding;
 import io.drover.model.vm.ScratchNames;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.VmSpec;
@@ -59,7 +59,7 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
     private final FailoverParts parts;
     private final HostResults results;
     private final ScratchRemovals removals;
-    private final Function<String, Optional<Objection>> limits;
+    private final Function<String, Optional<Finding<String>>> limits;
     private final ScratchNote note;
     private final HostCalls calls;
     private final Consumer<WsmanExchange> wire;
@@ -87,7 +87,7 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
             Path dataFolder,
             HostResults results,
             ScratchRemovals removals,
-            Function<String, Optional<Objection>> limits) {
+            Function<String, Optional<Finding<String>>> limits) {
         this(node, config, parts, dataFolder, results, removals, limits, exchange -> {});
     }
 
@@ -99,7 +99,7 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
             Path dataFolder,
             HostResults results,
             ScratchRemovals removals,
-            Function<String, Optional<Objection>> limits,
+            Function<String, Optional<Finding<String>>> limits,
             Consumer<WsmanExchange> wire) {
         this.wire = wire;
         this.node = node;

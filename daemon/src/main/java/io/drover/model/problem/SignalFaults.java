@@ -1,6 +1,6 @@
 package io.drover.model.problem;
 
-import io.drover.model.windows.Concern;
+import io.drover.model.Finding;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.WindowsCluster;
 import java.util.Optional;
@@ -19,10 +19,10 @@ public final class SignalFaults {
      *
      * @param isUpdating whether an update's command is running, during which no repair can be expected to advance
      */
-    public static Optional<Fault> of(Concern concern, WindowsCluster cluster, boolean isUpdating) {
+    public static Optional<Fault> of(Finding<ConcernKind> concern, WindowsCluster cluster, boolean isUpdating) {
         return filing(concern.kind())
                 .filter(_ -> concern.isLasting() && !(isUpdating && concern.kind() == ConcernKind.REPAIR_STALLED))
-                .map(filing -> WindowsFaults.fault(cluster, concern.part(), filing.cause(), concern.why())
+                .map(filing -> WindowsFaults.fault(cluster, concern.subject(), filing.cause(), concern.text())
                         .withRemedy(filing.remedy()));
     }
 

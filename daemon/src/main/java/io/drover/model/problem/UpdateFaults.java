@@ -1,10 +1,11 @@
 package io.drover.model.problem;
 
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.update.Shortfall;
 import io.drover.model.update.TurnReport;
 import io.drover.model.update.UpdateHistory;
+import io.drover.model.update.UpdateWait;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -35,7 +36,7 @@ public final class UpdateFaults {
      * @param shortfall says what an unproven host that is back from its update still lacks
      */
     public static Optional<Fault> of(
-            NodeId node, UpdateHistory.Entry history, Supplier<Optional<Shortfall>> shortfall) {
+            NodeId node, UpdateHistory.Entry history, Supplier<Optional<Finding<UpdateWait>>> shortfall) {
         Optional<TurnReport> unproven = history.unproven();
         Optional<String> missed = history.unresolved().map(UpdateHistory.Miss::why);
         if (unproven.filter(turn -> turn.endedAt().isPresent() || missed.isPresent())
@@ -56,8 +57,8 @@ public final class UpdateFaults {
         }
         String why = shortfall
                 .get()
-                .filter(found -> found.isFinal() && turn.backAt().isPresent())
-                .map(Shortfall::why)
+                .filter(found -> found.isLasting() && turn.backAt().isPresent())
+                .map(Finding::text)
                 .orElseGet(() -> "it is unproven"
                         + missed.map(end -> ", and its turn ended early: " + end)
                                 .orElse(""));

@@ -1,10 +1,10 @@
 package io.drover.model.problem;
 
+import io.drover.model.Finding;
 import io.drover.model.Grade;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.Ruling;
 import java.util.stream.Collectors;
 
@@ -16,7 +16,7 @@ public final class WindowsObstacles {
     public static Obstacle of(Ruling ruling) {
         String why = ruling.reasons().stream()
                 .limit(Summaries.NAMES_LISTED)
-                .map(Concern::why)
+                .map(Finding::text)
                 .collect(Collectors.joining("; "));
         int more = ruling.reasons().size() - Summaries.NAMES_LISTED;
         return Obstacles.of(

@@ -1,10 +1,17 @@
 package io.drover.model.windows;
 
-import static io.drover.model.windows.ConcernKind.Effect.BLOCKS;
-import static io.drover.model.windows.ConcernKind.Effect.DEFEATS;
-import static io.drover.model.windows.ConcernKind.Effect.NONE;
-import static io.drover.model.windows.ConcernKind.Effect.UNCHECKED;
-import static io.drover.model.windows.ConcernKind.Effect.WARNS;
+import static io.drover.model.Finding.Effect.BLOCKS;
+import static io.drover.model.Finding.Effect.DEFEATS;
+import static io.drover.model.Finding.Effect.NONE;
+import static io.drover.model.Finding.Effect.UNCHECKED;
+import static io.drover.model.Finding.Effect.WARNS;
+
+import io.drover.model.Finding;
+import io.drover.model.Finding.Effect;
+import io.drover.model.text.Printable;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The rules of a Windows failover cluster: what each observation means for a node's drain, for its reboot, and for the
@@ -68,19 +75,6 @@ public enum ConcernKind {
     /** Something is unread that a yes for a role needs. */
     ROLE_UNKNOWN(UNCHECKED, NONE, UNCHECKED);
 
-    /** What a concern does to an action. */
-    public enum Effect {
-        NONE,
-        /** A person is told, and may go on. */
-        WARNS,
-        /** Nobody can tell whether the action is safe, or would work. */
-        UNCHECKED,
-        /** It would not work, but a try does no harm. */
-        DEFEATS,
-        /** It could cost quorum or data. An update waits, and a person must insist. */
-        BLOCKS
-    }
-
     private final Effect onDrain;
     private final Effect onReboot;
     private final Effect onFailover;
@@ -89,6 +83,19 @@ public enum ConcernKind {
         this.onDrain = onDrain;
         this.onReboot = onReboot;
         this.onFailover = onFailover;
+    }
+
+    /**
+     * Creates a finding of this kind, which is called a concern. It has the worst of the kind's effects, until a {@link
+     * Ruling} judges it for one action. Its peer, if it gets one, is the node that causes it, and that it does not hold up.
+     *
+     * @param part names the concern for as long as it lasts; one of {@link PartLabels}
+     * @param text worded to follow "because"
+     * @param isLasting whether it has been seen for long enough to be a problem of the status
+     */
+    public Finding<ConcernKind> found(String part, String text, boolean isLasting) {
+        Effect worst = Collections.max(List.of(onDrain, onReboot, onFailover));
+        return new Finding<>(this, worst, Printable.line(text), "", part, Optional.empty(), isLasting);
     }
 
     public Effect onDrain() {

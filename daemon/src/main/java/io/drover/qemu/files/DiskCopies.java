@@ -2,9 +2,8 @@ package io.drover.qemu.files;
 
 import io.drover.hypervisor.DiskFile;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Objection;
 import io.drover.model.Certainty;
-import io.drover.model.event.Severity;
+import io.drover.model.Finding;
 import io.drover.model.text.ByteCount;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
@@ -111,7 +110,7 @@ public final class DiskCopies {
     }
 
     /** Returns what keeps a disk from being copied to its place on this host. Changes nothing. */
-    public static Optional<Objection> objection(VmSpec recorded, DiskSpec copy) {
+    public static Optional<Finding<String>> objection(VmSpec recorded, DiskSpec copy) {
         Path file = Path.of(copy.path());
         if (!file.isAbsolute()) {
             return objection("'" + file + "' is not a path on a Linux host", "name a path that begins with /");
@@ -139,16 +138,15 @@ public final class DiskCopies {
         // Only a warning, because the empty parts of a disk take no room.
         return free >= copy.size()
                 ? Optional.empty()
-                : Optional.of(new Objection(
+                : Optional.of(Finding.warning(
                         "NO_RESOURCES",
                         "'" + above + "' has " + ByteCount.text(free) + " free, and '" + file + "' may need "
                                 + ByteCount.text(copy.size()),
-                        "free some space there",
-                        Severity.WARNING));
+                        "free some space there"));
     }
 
-    private static Optional<Objection> objection(String text, String remedy) {
-        return Optional.of(Objection.blocking("STORAGE_UNREACHABLE", text, remedy));
+    private static Optional<Finding<String>> objection(String text, String remedy) {
+        return Optional.of(Finding.defeating("STORAGE_UNREACHABLE", text, remedy));
     }
 
     /** Whether the file at a disk's path is the one that the source's QEMU has open, so that it need not move. */

@@ -1,6 +1,6 @@
 package io.drover.qemu.files;
 
-import io.drover.hypervisor.Objection;
+import io.drover.model.Finding;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
 import io.drover.qemu.qmp.QemuFailure;
@@ -24,10 +24,10 @@ public final class UefiFirmware {
 
     private UefiFirmware() {}
 
-    public static Optional<Objection> objection() {
+    public static Optional<Finding<String>> objection() {
         return installed().findAny().isPresent()
                 ? Optional.empty()
-                : Optional.of(Objection.blocking("UNSUPPORTED", "the host has no UEFI firmware", REMEDY));
+                : Optional.of(Finding.defeating("UNSUPPORTED", "the host has no UEFI firmware", REMEDY));
     }
 
     /** Returns the code that fits a guest's variables. The firmware comes in several sizes. */

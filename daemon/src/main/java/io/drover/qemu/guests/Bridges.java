@@ -2,7 +2,7 @@ package io.drover.qemu.guests;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Objection;
+import io.drover.model.Finding;
 import io.drover.model.vm.MachineSpec;
 import io.drover.model.vm.VmSpec;
 import io.drover.qemu.files.GuestFolder;
@@ -106,15 +106,15 @@ final class Bridges {
      *
      * @param isRunning whether the guest has clients that would wait for its port
      */
-    List<Objection> objections(List<String> networks, boolean isRunning) {
+    List<Finding<String>> objections(List<String> networks, boolean isRunning) {
         Map<String, Bridge> bridges = networks.isEmpty() ? Map.of() : list();
-        List<Objection> objections = new ArrayList<>();
+        List<Finding<String>> objections = new ArrayList<>();
         for (String name : new TreeSet<>(networks)) {
             Bridge bridge = bridges.get(name);
             if (bridge == null) {
                 objections.add(missing(name));
             } else if (isRunning && bridge.isSlow) {
-                objections.add(Objection.blocking(
+                objections.add(Finding.defeating(
                         "NETWORK_BLOCKED",
                         "bridge " + name + " runs spanning tree, which would cut the guest off for up to 30 s",
                         "turn it off there: ip link set " + name + " type bridge stp_state 0"));
@@ -123,8 +123,8 @@ final class Bridges {
         return objections;
     }
 
-    private static Objection missing(String name) {
-        return Objection.blocking(
+    private static Finding<String> missing(String name) {
+        return Finding.defeating(
                 "NETWORK_MISSING",
                 "the host has no bridge " + name,
                 "create a Linux bridge of that name there, or choose another host");

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.hypervisor.Objection;
+import io.drover.model.Finding;
 import io.drover.model.text.NearMiss;
 import io.drover.model.vm.MachineSpec;
 import io.drover.model.vm.VmSpec;
@@ -129,16 +129,16 @@ public record QemuAbilities(
     }
 
     /** Returns why this host cannot give a guest its machine; empty if it can. */
-    Optional<Objection> objection(MachineSpec machine) {
+    Optional<Finding<String>> objection(MachineSpec machine) {
         if (!machineTypes.contains(machine.type())) {
-            return Optional.of(Objection.blocking(
+            return Optional.of(Finding.defeating(
                     "UNSUPPORTED",
                     "QEMU " + version + " does not know the machine type " + machine.type(),
                     "install a newer QEMU on that host, or choose another"));
         }
         List<String> missing = processors.get(machine.processor());
         if (missing == null) {
-            return Optional.of(Objection.blocking(
+            return Optional.of(Finding.defeating(
                     "INCOMPATIBLE_CPU",
                     "QEMU " + version + " does not know the processor " + machine.processor()
                             + NearMiss.hint(machine.processor(), List.copyOf(processors.keySet())),
@@ -146,7 +146,7 @@ public record QemuAbilities(
         }
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Objection.blocking(
+                : Optional.of(Finding.defeating(
                         "INCOMPATIBLE_CPU",
                         "the host lacks " + String.join(", ", missing) + " for the processor " + machine.processor()
                                 + " under " + accelerator,

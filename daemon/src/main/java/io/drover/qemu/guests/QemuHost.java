@@ -4,7 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Objection;
+import io.drover.model.Finding;
 import io.drover.model.vm.MachineSpec;
 import io.drover.model.vm.VmSpec;
 import io.drover.qemu.files.DiskCopies;
@@ -78,12 +78,12 @@ public final class QemuHost {
      *
      * @param isRunning whether the guest comes by live migration
      */
-    public List<Objection> objections(VmSpec vm, boolean isRunning) {
+    public List<Finding<String>> objections(VmSpec vm, boolean isRunning) {
         if (vm.machine().isEmpty()) {
             return List.of();
         }
         MachineSpec wanted = vm.machine().get();
-        List<Objection> objections = new ArrayList<>(bridges.objections(vm.networks(), isRunning));
+        List<Finding<String>> objections = new ArrayList<>(bridges.objections(vm.networks(), isRunning));
         // QEMU may have been upgraded since it was asked.
         abilities()
                 .objection(wanted)

@@ -9,13 +9,12 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.MigrationPrecheck;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
+import io.drover.model.Finding;
 import io.drover.model.VmId;
-import io.drover.model.event.Severity;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.StoragePlan;
@@ -114,8 +113,8 @@ public final class QemuMigration implements LiveMigration {
         }
     }
 
-    private List<Objection> objections(VmSpec vm, StoragePlan plan, List<Integer> moving) {
-        List<Objection> objections = new ArrayList<>(host.objections(vm, true));
+    private List<Finding<String>> objections(VmSpec vm, StoragePlan plan, List<Integer> moving) {
+        List<Finding<String>> objections = new ArrayList<>(host.objections(vm, true));
         objections.addAll(QemuStorage.objections(vm, plan, moving));
         return objections;
     }
@@ -124,15 +123,15 @@ public final class QemuMigration implements LiveMigration {
     @Override
     public Reception examine(VmSpec vm, StoragePlan plan) {
         Reception basic = precheck.examine(address + ":0", vm, StoragePlan.NONE);
-        List<Objection> objections = new ArrayList<>(basic.objections());
+        List<Finding<String>> objections = new ArrayList<>(basic.objections());
         objections.addAll(objections(vm, plan, DiskTransfer.moving(vm, plan)));
         return new Reception(basic.endpoint(), host.abilities().accelerator().toString(), basic.networks(), objections);
     }
 
     @Override
-    public List<Objection> check(
+    public List<Finding<String>> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
-        List<Objection> objections = new ArrayList<>(precheck.check(vm, StoragePlan.NONE));
+        List<Finding<String>> objections = new ArrayList<>(precheck.check(vm, StoragePlan.NONE));
         if (target.isEmpty()) {
             objections.addAll(QemuStorage.objections(vm, plan));
             return objections;
@@ -140,26 +139,25 @@ public final class QemuMigration implements LiveMigration {
         for (DiskSpec disk : vm.disks()) {
             if (plan.covers(disk.path())) {
                 // A disk that keeps its path is copied only if the target does not share it.
-                Severity severity = plan.changesPath(disk.path()) ? Severity.ERROR : Severity.WARNING;
-                QemuStorage.snapshots(disk, severity).ifPresent(objections::add);
+                Finding.Effect effect = plan.changesPath(disk.path()) ? Finding.Effect.DEFEATS : Finding.Effect.WARNS;
+                QemuStorage.snapshots(disk, effect).ifPresent(objections::add);
             }
         }
         otherAccelerator(target.get().processors()).ifPresent(objections::add);
         if (host.abilities().corruptsRunning(vm)) {
-            objections.add(new Objection(
+            objections.add(Finding.warning(
                     "UNSUPPORTED",
                     "it is paused for the whole copy, because this QEMU would corrupt its basic machine otherwise",
-                    "stop it, remove it and add it again, which gives it a current machine",
-                    Severity.WARNING));
+                    "stop it, remove it and add it again, which gives it a current machine"));
         }
         return objections;
     }
 
-    private Optional<Objection> otherAccelerator(String there) {
+    private Optional<Finding<String>> otherAccelerator(String there) {
         String here = host.abilities().accelerator().toString();
         return there.isEmpty() || there.equals(here)
                 ? Optional.empty()
-                : Optional.of(Objection.blocking(
+                : Optional.of(Finding.defeating(
                         "INCOMPATIBLE_CPU",
                         "it runs under " + here + ", and the target uses " + there,
                         "give both hosts the same hypervisor.accelerator, or move it with --type restart"));
@@ -228,7 +226,8 @@ public final class QemuMigration implements LiveMigration {
         QemuFailure.refuseFor(
                 what,
                 target.disks().stream()
-                        .flatMap(position -> QemuStorage.snapshots(spec.disks().get(position), Severity.ERROR).stream())
+                        .flatMap(position ->
+                                QemuStorage.snapshots(spec.disks().get(position), Finding.Effect.DEFEATS).stream())
                         .toList());
         tls.prepareSource(guest, target.tlsName());
         GuestExecution.markLetGo(guest, now);

@@ -2,10 +2,10 @@ package io.drover.qemu.moves;
 
 import io.drover.hypervisor.DiskFile;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Objection;
+import io.drover.hypervisor.MoveFindings;
 import io.drover.hypervisor.StorageListener;
+import io.drover.model.Finding;
 import io.drover.model.VmId;
-import io.drover.model.event.Severity;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.StoragePlan;
@@ -53,42 +53,42 @@ public final class QemuStorage {
     }
 
     /** Returns what stands in the way of moving the disks of a guest that stays on this host. */
-    static List<Objection> objections(VmSpec vm, StoragePlan plan) {
+    static List<Finding<String>> objections(VmSpec vm, StoragePlan plan) {
         List<Integer> moving = IntStream.range(0, vm.disks().size())
                 .filter(position -> plan.changesPath(vm.disks().get(position).path()))
                 .boxed()
                 .toList();
-        List<Objection> objections = objections(vm, plan, moving);
-        moving.forEach(
-                position -> snapshots(vm.disks().get(position), Severity.ERROR).ifPresent(objections::add));
+        List<Finding<String>> objections = objections(vm, plan, moving);
+        moving.forEach(position ->
+                snapshots(vm.disks().get(position), Finding.Effect.DEFEATS).ifPresent(objections::add));
         return objections;
     }
 
     /** Source: returns an objection if a copy of the disk would lack its internal snapshots, or may. */
-    static Optional<Objection> snapshots(DiskSpec original, Severity severity) {
+    static Optional<Finding<String>> snapshots(DiskSpec original, Finding.Effect effect) {
         try {
             return DiskFiles.hasSnapshots(original)
-                    ? Optional.of(new Objection(
-                            Objection.FILE_NEEDED,
+                    ? Optional.of(Finding.of(
+                            MoveFindings.FILE_NEEDED,
+                            effect,
                             "'" + original.path() + "' has internal snapshots, which a copy would lack",
-                            "while the VM is off, delete them with qemu-img snapshot -d, or copy the file by hand",
-                            severity))
+                            "while the VM is off, delete them with qemu-img snapshot -d, or copy the file by hand"))
                     : Optional.empty();
         } catch (IOException e) {
             // The original is examined again before it is deleted.
-            return Optional.of(Objection.notKnown("whether '" + original.path() + "' has snapshots: " + e, ""));
+            return Optional.of(MoveFindings.notKnown("whether '" + original.path() + "' has snapshots: " + e, ""));
         }
     }
 
     /** Returns what stands in the way of copying the disks at these positions to this host. */
-    static List<Objection> objections(VmSpec vm, StoragePlan plan, List<Integer> moving) {
-        List<Objection> objections = new ArrayList<>();
+    static List<Finding<String>> objections(VmSpec vm, StoragePlan plan, List<Integer> moving) {
+        List<Finding<String>> objections = new ArrayList<>();
         for (String name : plan.disks().keySet()) {
             StoragePlan one = new StoragePlan("", new TreeMap<>(Map.of(name, "/")));
             String place = plan.disks().get(name);
             if (vm.disks().stream()
                     .noneMatch(disk -> one.covers(disk.path()) || disk.path().equals(place))) {
-                objections.add(Objection.blocking(
+                objections.add(Finding.defeating(
                         "NOT_FOUND",
                         "it has no disk '" + name + "'",
                         "drover vm show " + vm.id().argument()));
@@ -96,7 +96,7 @@ public final class QemuStorage {
         }
         List<DiskSpec> after = vm.movedTo(plan).disks();
         if (after.stream().map(DiskSpec::path).distinct().count() < after.size()) {
-            objections.add(Objection.blocking(
+            objections.add(Finding.defeating(
                     "STORAGE_UNREACHABLE",
                     "two of its disks would get the same path",
                     "place one of them with --disk"));
@@ -104,7 +104,7 @@ public final class QemuStorage {
         for (int position : moving) {
             DiskSpec copy = after.get(position);
             if (copy.size() == 0) {
-                objections.add(Objection.blocking(
+                objections.add(Finding.defeating(
                         "INVALID_STATE", "the size of its disks is not on record yet", "try again in a few seconds"));
                 break;
             }

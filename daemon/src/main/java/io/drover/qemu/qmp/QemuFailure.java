@@ -2,8 +2,7 @@ package io.drover.qemu.qmp;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.hypervisor.Objection;
-import io.drover.model.event.Severity;
+import io.drover.model.Finding;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -46,9 +45,9 @@ public final class QemuFailure {
     }
 
     /** Throws for the first objection that would make the action fail. */
-    public static void refuseFor(String what, List<Objection> objections) {
-        for (Objection objection : objections) {
-            if (objection.severity() == Severity.ERROR) {
+    public static void refuseFor(String what, List<Finding<String>> objections) {
+        for (Finding<String> objection : objections) {
+            if (objection.rulesOut()) {
                 throw refused(what, objection.text(), objection.remedy());
             }
         }

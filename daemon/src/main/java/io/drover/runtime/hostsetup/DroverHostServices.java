@@ -11,7 +11,6 @@ import io.drover.config.WantedSettings;
 import io.drover.hyperv.administration.HostAdministration;
 import io.drover.hyperv.administration.HostReader;
 import io.drover.hyperv.setup.DelegationScript;
-import io.drover.hyperv.setup.Finding;
 import io.drover.hyperv.setup.HostView;
 import io.drover.hyperv.setup.HypervisorHost;
 import io.drover.hyperv.setup.MoveTarget;
@@ -20,6 +19,7 @@ import io.drover.hyperv.setup.Verification;
 import io.drover.hyperv.testfailover.LocalMachine;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.model.Finding;
 import io.drover.model.inspection.Acceptances;
 import io.drover.model.report.HostReading;
 import io.drover.proto.v1.HostAccess;
@@ -41,7 +41,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -173,7 +172,7 @@ public final class DroverHostServices implements HostServices {
 
     @Override
     public HostVerification verify(HostRequest request) {
-        List<Finding> findings = new ArrayList<>();
+        List<Finding<String>> findings = new ArrayList<>();
         List<HostView> views = new ArrayList<>();
         List<HypervisorConfig.Hyperv> answering = new ArrayList<>();
         for (HypervisorConfig.Hyperv each : HostList.of(request.getAccess())) {
@@ -182,13 +181,8 @@ public final class DroverHostServices implements HostServices {
                 views.add(host.view(wanted, Set.copyOf(request.getVmsList()), List.of(), clock, isReachable));
                 answering.add(each);
             } catch (HypervisorException e) {
-                findings.add(new Finding(
-                        "answer",
-                        each.address().getAuthority(),
-                        Optional.empty(),
-                        Finding.State.BLOCKED,
-                        String.valueOf(e.getMessage()),
-                        e.remedy()));
+                findings.add(Finding.of("answer", Finding.Effect.DEFEATS, String.valueOf(e.getMessage()), e.remedy())
+                        .about(each.address().getAuthority()));
             }
         }
         findings.addAll(Verification.of(views, trials(views, answering)));

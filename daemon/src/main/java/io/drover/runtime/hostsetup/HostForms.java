@@ -4,7 +4,7 @@ import io.drover.config.MigrationNetwork;
 import io.drover.config.MigrationSettings;
 import io.drover.config.SettingDifference;
 import io.drover.config.WantedSettings;
-import io.drover.hyperv.setup.Finding;
+import io.drover.model.Finding;
 import io.drover.proto.v1.HostChange;
 import io.drover.proto.v1.HostChangeState;
 import io.drover.proto.v1.HostFinding;
@@ -38,17 +38,17 @@ final class HostForms {
                 .build();
     }
 
-    static HostFinding form(Finding finding) {
+    static HostFinding form(Finding<String> finding) {
         return HostFinding.newBuilder()
-                .setCheck(finding.check())
-                .setHost(finding.host())
-                .setTarget(finding.target().orElse(""))
+                .setCheck(finding.kind())
+                .setHost(finding.subject())
+                .setTarget(finding.peer().orElse(""))
                 .setState(
-                        switch (finding.state()) {
-                            case OK -> HostFindingState.HOST_FINDING_STATE_OK;
-                            case WARNING -> HostFindingState.HOST_FINDING_STATE_WARNING;
-                            case BLOCKED -> HostFindingState.HOST_FINDING_STATE_BLOCKED;
-                            case UNKNOWN -> HostFindingState.HOST_FINDING_STATE_UNKNOWN;
+                        switch (finding.effect()) {
+                            case NONE -> HostFindingState.HOST_FINDING_STATE_OK;
+                            case WARNS -> HostFindingState.HOST_FINDING_STATE_WARNING;
+                            case DEFEATS, BLOCKS -> HostFindingState.HOST_FINDING_STATE_BLOCKED;
+                            case UNCHECKED -> HostFindingState.HOST_FINDING_STATE_UNKNOWN;
                         })
                 .setText(finding.text())
                 .setRemedy(finding.remedy())

@@ -5,10 +5,10 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.MigrationPrecheck;
-import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
@@ -96,7 +96,7 @@ final class SimulatedMigration implements LiveMigration {
     }
 
     @Override
-    public List<Objection> check(
+    public List<Finding<String>> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
         return precheck.check(vm, plan);
     }

@@ -10,6 +10,7 @@ import io.drover.engine.update.RollingUpdateStep.Resume;
 import io.drover.engine.update.RollingUpdateStep.Store;
 import io.drover.engine.update.RollingUpdateStep.TryDrain;
 import io.drover.engine.update.RollingUpdateStep.Wait;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.node.DrainStatus;
@@ -25,9 +26,9 @@ import io.drover.model.update.RollingUpdate.Stage;
 import io.drover.model.update.RollingUpdateTask;
 import io.drover.model.update.RollingUpdateTerms;
 import io.drover.model.update.RollingUpdateTerms.Reboots;
-import io.drover.model.update.Shortfall;
 import io.drover.model.update.TurnReport;
 import io.drover.model.update.UpdateHistory;
+import io.drover.model.update.UpdateWait;
 import io.drover.platform.messages.RollingUpdateCodec;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,9 +60,9 @@ class NextStepTest {
             RollingUpdate.NONE.followedBy(List.of(HV1, HV2)).ledBy("me");
     private Optional<DrainStatus> drain = Optional.empty();
     private Optional<Boolean> hasRebooted = Optional.empty();
-    private Optional<Shortfall> shortfall = Optional.empty();
+    private Optional<Finding<UpdateWait>> shortfall = Optional.empty();
     private Optional<OperationId> failback = Optional.empty();
-    private Optional<Holdup> windowsHoldup = Optional.empty();
+    private Optional<Finding<UpdateWait>> windowsHoldup = Optional.empty();
     private Optional<String> futility = Optional.empty();
     private Optional<String> repair = Optional.empty();
     private Optional<String> windowsRefusal = Optional.empty();
@@ -252,11 +253,11 @@ class NextStepTest {
     @Test
     void aHostIsResumedOnlyOnceItIsBackAndIsDoneOnlyOnceItWorks() {
         runCommand(Reboots.NEVER);
-        shortfall = Optional.of(Shortfall.notYet("it is joining in its Windows cluster"));
+        shortfall = Optional.of(UpdateWait.RETURN.because("it is joining in its Windows cluster"));
         assertThat(after(exit(0))).isEqualTo(new Wait());
         shortfall = Optional.empty();
         assertThat(poll()).isEqualTo(RESUME);
-        shortfall = Optional.of(Shortfall.notYet("VM dc1 is starting"));
+        shortfall = Optional.of(UpdateWait.RETURN.because("VM dc1 is starting"));
         assertThat(poll()).isEqualTo(new Wait());
         assertThat(stored.done()).isEmpty();
         shortfall = Optional.empty();
@@ -267,7 +268,8 @@ class NextStepTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aHostThatDoesNotWorkFailsWithTheCause(boolean isFinal) {
-        shortfall = Optional.of(new Shortfall("VM dc1 does not start", isFinal));
+        shortfall =
+                Optional.of(UpdateWait.RETURN.because("VM dc1 does not start").lasting(isFinal));
         RollingUpdateStep step = takeUp(Stage.RETURNING, Reboots.NEVER);
         if (!isFinal) {
             assertThat(step).isEqualTo(new Wait());
@@ -281,7 +283,7 @@ class NextStepTest {
     @Test
     void aFailbackThatBringsNoVmBackWithinTheLimitFailsTheHost() {
         failback = Optional.of(new OperationId("1-2"));
-        shortfall = Optional.of(Shortfall.notYet("none of its VMs has migrated back to it"));
+        shortfall = Optional.of(UpdateWait.RETURN.because("none of its VMs has migrated back to it"));
         assertThat(takeUp(Stage.RETURNING, Reboots.NEVER)).isEqualTo(new Wait());
         now += LIMIT.toNanos();
         assertThat(poll()).isEqualTo(new RollingUpdateStep.Cancel(failback.get()));
@@ -292,17 +294,17 @@ class NextStepTest {
 
     @Test
     void noTurnBeginsWhileTheWindowsClusterNeedsTheHost() {
-        windowsHoldup = Optional.of(new Holdup(Holdup.Kind.QUORUM, "node HV4 of its Windows cluster is down"));
+        windowsHoldup = Optional.of(UpdateWait.QUORUM.because("node HV4 of its Windows cluster is down"));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isEqualTo(new Wait());
         now += LIMIT.toNanos();
         assertThat(poll())
-                .isEqualTo(new End(Ending.HOST_IS_NEEDED, windowsHoldup.get().why()));
+                .isEqualTo(new End(Ending.HOST_IS_NEEDED, windowsHoldup.get().text()));
     }
 
     @Test
     void aDrainedHostWaitsQuietlyForAReadingAndThenGoesBackIntoService() {
         drain = Optional.of(DrainStatus.COMPLETED);
-        windowsHoldup = Optional.of(new Holdup(Holdup.Kind.READING, "it is being read"));
+        windowsHoldup = Optional.of(UpdateWait.READING.because("it is being read"));
         assertThat(takeUp(Stage.DRAINING, Reboots.NEVER)).isEqualTo(new Wait());
         now += Duration.ofSeconds(30).toNanos();
         assertThat(poll()).isEqualTo(new Wait());

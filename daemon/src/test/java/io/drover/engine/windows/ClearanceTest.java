@@ -6,10 +6,10 @@ import static io.drover.model.Grade.YES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.drover.model.Finding;
 import io.drover.model.Grade;
 import io.drover.model.settings.Signal;
 import io.drover.model.text.SizeText;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
@@ -77,7 +77,7 @@ class ClearanceTest {
 
         three.node("hv3", WindowsNodeState.DOWN);
         assertThat(Clearance.of(three.picture(), "hv1").mayGoDown().reasons())
-                .extracting(Concern::kind)
+                .extracting(Finding::kind)
                 .containsExactly(ConcernKind.NODE_OUT, ConcernKind.NEEDED_WITNESS_FAILED);
     }
 
@@ -126,7 +126,7 @@ class ClearanceTest {
                 .node("hv1", WindowsNodeState.DRAINED);
 
         assertThat(new ClusterConcerns(draft.picture()).all())
-                .extracting(Concern::kind)
+                .extracting(Finding::kind)
                 .containsExactly(ConcernKind.REDUNDANCY_LOST);
         assertThat(hv1().mayGoDown().grade())
                 .as("its own disks are out already")
@@ -145,7 +145,7 @@ class ClearanceTest {
                 .with(ObservedPart.of(PartState.NETWORK_UP, "b", "hv1", "hv2"))
                 .with(state, "c")
                 .with(remark, "c");
-        assertThat(hv1().concerns()).extracting(Concern::kind).containsExactly(kind);
+        assertThat(hv1().concerns()).extracting(Finding::kind).containsExactly(kind);
         assertThat(hv1().mayGoDown().grade()).isEqualTo(YES);
 
         draft.with(ObservedPart.of(PartState.NETWORK_UP, "b", "hv1"));
@@ -168,7 +168,7 @@ class ClearanceTest {
         assertThat(hv1().mayGoDown().grade()).isEqualTo(grade);
         assertThat(hv1().concerns())
                 .singleElement()
-                .extracting(Concern::why)
+                .extracting(Finding::text)
                 .asString()
                 .endsWith("access denied");
 
@@ -176,7 +176,7 @@ class ClearanceTest {
         assertThat(hv1().mayGoDown().grade()).isEqualTo(YES);
         assertThat(hv1().concerns())
                 .singleElement()
-                .extracting(Concern::why)
+                .extracting(Finding::text)
                 .asString()
                 .contains("ignoredSignals");
     }
@@ -204,7 +204,7 @@ class ClearanceTest {
         draft.role("a", "hv1", 40 * GIB, "hv1", "hv2").role("b", "hv1", 30 * GIB, "hv1", "hv2");
 
         assertThat(hv1().canBeEmptied().reasons())
-                .extracting(Concern::kind, Concern::part)
+                .extracting(Finding::kind, Finding::subject)
                 .containsExactly(tuple(ConcernKind.ROLE_WITHOUT_MEMORY, "role b"));
     }
 
@@ -228,7 +228,7 @@ class ClearanceTest {
 
         three.role("b", "hv1", 10 * GIB, "hv1", "hv2", "hv3");
         assertThat(Clearance.of(three.picture(), "hv1").allFailOver().reasons())
-                .extracting(Concern::kind, Concern::part)
+                .extracting(Finding::kind, Finding::subject)
                 .containsExactly(tuple(ConcernKind.ROLE_UNKNOWN, "role large"));
     }
 

@@ -8,7 +8,8 @@ import io.drover.config.MigrationSettings;
 import io.drover.config.MigrationSettings.Authentication;
 import io.drover.config.MigrationSettings.Performance;
 import io.drover.config.SettingDifference;
-import io.drover.hyperv.setup.Finding.State;
+import io.drover.model.Finding;
+import io.drover.model.Finding.Effect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,10 +68,10 @@ class VerificationTest {
         }
     }
 
-    private static List<Finding> findings(UnaryOperator<Host> change, MoveTrial... trials) {
+    private static List<Finding<String>> findings(UnaryOperator<Host> change, MoveTrial... trials) {
         return Verification.of(List.of(change.apply(new Host()).view("hv1"), new Host().view("hv2")), List.of(trials))
                 .stream()
-                .filter(each -> each.state() != State.OK)
+                .filter(each -> each.effect() != Effect.NONE)
                 .toList();
     }
 
@@ -90,14 +91,14 @@ class VerificationTest {
                     host.folders = List.of("folder \\\\fs\\vms: access was denied");
                     return host;
                 }))
-                .filteredOn(each -> each.target().isEmpty())
-                .extracting(Finding::check, Finding::state)
+                .filteredOn(each -> each.peer().isEmpty())
+                .extracting(Finding::kind, Finding::effect)
                 .containsExactly(
-                        tuple("enabled", State.BLOCKED),
-                        tuple("authentication", State.BLOCKED),
-                        tuple("networks", State.BLOCKED),
-                        tuple("clock", State.BLOCKED),
-                        tuple("storage", State.BLOCKED));
+                        tuple("enabled", Effect.DEFEATS),
+                        tuple("authentication", Effect.DEFEATS),
+                        tuple("networks", Effect.DEFEATS),
+                        tuple("clock", Effect.DEFEATS),
+                        tuple("storage", Effect.DEFEATS));
     }
 
     @Test
@@ -127,7 +128,7 @@ class VerificationTest {
 
     @Test
     void whatIsOnlyToBeLookedAtDoesNotBlock() {
-        List<Finding> findings = findings(host -> {
+        List<Finding<String>> findings = findings(host -> {
             host.differences = List.of(new SettingDifference("migrations", "1", "2"));
             host.clockAhead = Duration.ofSeconds(20);
             host.starting = List.of("vm1");
@@ -135,12 +136,10 @@ class VerificationTest {
             return host;
         });
 
+        assertThat(findings).extracting(Finding::kind).containsExactly("networks", "settings", "clock", "start action");
         assertThat(findings)
-                .extracting(Finding::check)
-                .containsExactly("networks", "settings", "clock", "start action");
-        assertThat(findings)
-                .extracting(Finding::state)
-                .containsExactly(State.UNKNOWN, State.WARNING, State.WARNING, State.WARNING);
+                .extracting(Finding::effect)
+                .containsExactly(Effect.UNCHECKED, Effect.WARNS, Effect.WARNS, Effect.WARNS);
     }
 
     @Test
@@ -149,28 +148,28 @@ class VerificationTest {
                     host.domain = "";
                     return host;
                 }))
-                .filteredOn(each -> each.target().isEmpty())
+                .filteredOn(each -> each.peer().isEmpty())
                 .singleElement()
                 .satisfies(each -> {
-                    assertThat(each.check()).isEqualTo("domain");
-                    assertThat(each.host()).isEqualTo("hv1");
-                    assertThat(each.state()).isEqualTo(State.BLOCKED);
+                    assertThat(each.kind()).isEqualTo("domain");
+                    assertThat(each.subject()).isEqualTo("hv1");
+                    assertThat(each.effect()).isEqualTo(Effect.DEFEATS);
                 });
     }
 
     @Test
     void vmsThatAreTooNewForATargetAreTold() {
-        List<Finding> findings = findings(host -> {
+        List<Finding<String>> findings = findings(host -> {
             host.version = "10.0.17763";
             return host;
         });
 
         assertThat(findings)
-                .filteredOn(each -> each.check().equals("VM versions"))
+                .filteredOn(each -> each.kind().equals("VM versions"))
                 .singleElement()
                 .satisfies(each -> {
-                    assertThat(each.host()).isEqualTo("hv2.corp.example");
-                    assertThat(each.state()).isEqualTo(State.BLOCKED);
+                    assertThat(each.subject()).isEqualTo("hv2.corp.example");
+                    assertThat(each.effect()).isEqualTo(Effect.DEFEATS);
                     assertThat(each.text())
                             .contains("up to 9.0")
                             .contains("'vm2' (10.0)")
@@ -181,7 +180,7 @@ class VerificationTest {
                     return host;
                 }))
                 .as("of a Windows that is not known nothing is said")
-                .noneMatch(each -> each.check().equals("VM versions"));
+                .noneMatch(each -> each.kind().equals("VM versions"));
     }
 
     @Test
@@ -192,9 +191,9 @@ class VerificationTest {
                 }))
                 .singleElement()
                 .satisfies(each -> {
-                    assertThat(each.host()).isEqualTo("hv2.corp.example");
-                    assertThat(each.target()).contains("hv1.corp.example");
-                    assertThat(each.state()).isEqualTo(State.BLOCKED);
+                    assertThat(each.subject()).isEqualTo("hv2.corp.example");
+                    assertThat(each.peer()).contains("hv1.corp.example");
+                    assertThat(each.effect()).isEqualTo(Effect.DEFEATS);
                     assertThat(each.text()).contains("'vm'").contains("'other'");
                 });
         assertThat(findings(host -> {
@@ -202,19 +201,19 @@ class VerificationTest {
                     return host;
                 }))
                 .hasSize(2)
-                .allMatch(each -> each.state() == State.BLOCKED && each.check().equals("processors"));
+                .allMatch(each -> each.effect() == Effect.DEFEATS && each.kind().equals("processors"));
         assertThat(findings(host -> {
                     host.version = "10.0.17763";
                     return host;
                 }))
-                .extracting(Finding::host, Finding::check)
+                .extracting(Finding::subject, Finding::kind)
                 .containsExactly(tuple("hv2.corp.example", "version"), tuple("hv2.corp.example", "VM versions"));
         assertThat(findings(host -> {
                     host.domain = "else.example";
                     return host;
                 }))
                 .hasSize(2)
-                .allMatch(each -> each.check().equals("domain"));
+                .allMatch(each -> each.kind().equals("domain"));
     }
 
     @Test
@@ -228,15 +227,16 @@ class VerificationTest {
                         host -> host,
                         new MoveTrial(
                                 source, target, MoveTrial.Outcome.IMPOSSIBLE, "vm1", "no credentials", "delegate")))
-                .containsExactly(new Finding(
-                        "trial move", source, Optional.of(target), State.BLOCKED, "no credentials", "delegate"));
+                .containsExactly(Finding.of("trial move", Effect.DEFEATS, "no credentials", "delegate")
+                        .about(source)
+                        .withPeer(target));
         assertThat(findings(
                         host -> host,
                         new MoveTrial(source, target, MoveTrial.Outcome.OWN_OBSTACLE, "vm1", "an ISO", "eject it"),
                         new MoveTrial(source, target, MoveTrial.Outcome.POSSIBLE, "vm2", "", "")))
                 .singleElement()
                 .satisfies(each -> {
-                    assertThat(each.state()).isEqualTo(State.WARNING);
+                    assertThat(each.effect()).isEqualTo(Effect.WARNS);
                     assertThat(each.text()).contains("an ISO").contains("this affects only that VM");
                 });
         assertThat(findings(
@@ -244,7 +244,7 @@ class VerificationTest {
                         new MoveTrial(source, target, MoveTrial.Outcome.NOT_TRIED, "", "the source has no VM", "")))
                 .singleElement()
                 .satisfies(each -> {
-                    assertThat(each.state()).isEqualTo(State.UNKNOWN);
+                    assertThat(each.effect()).isEqualTo(Effect.UNCHECKED);
                     assertThat(each.text())
                             .startsWith("the source has no VM")
                             .contains("delegation", "6600", "storage");

@@ -9,11 +9,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.hypervisor.Objection;
+import io.drover.hypervisor.MoveFindings;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendRecord;
 import io.drover.hypervisor.StorageRecord;
-import io.drover.model.event.Severity;
+import io.drover.model.Finding;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestControl;
@@ -343,9 +343,9 @@ class QemuDiskMoveTest {
                 Optional.<Reception>empty(),
                 Optional.of(hosts.host("b").migration().examine(vm, plan)))) {
             assertThat(source.check(vm, target, plan, Counterpart.NONE, TIMEOUT))
-                    .filteredOn(objection -> objection.severity() == Severity.ERROR)
-                    .extracting(Objection::problem)
-                    .containsExactly(Objection.FILE_NEEDED);
+                    .filteredOn(objection -> objection.rulesOut())
+                    .extracting(Finding::kind)
+                    .containsExactly(MoveFindings.FILE_NEEDED);
         }
         assertThatThrownBy(this::moveOnHost).hasMessageContaining("internal snapshots");
         String endpoint = hosts.host("b").migration().receive(vm, plan).endpoint();

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.automatic.HostTrials;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.TurnQuestions;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
@@ -16,13 +17,13 @@ import io.drover.model.text.Summaries;
 import io.drover.model.update.Installation;
 import io.drover.model.update.PendingUpdates;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.update.Shortfall;
 import io.drover.model.update.TestStart;
 import io.drover.model.update.TurnReport;
 import io.drover.model.update.UpdateHistory;
 import io.drover.model.update.UpdateList;
 import io.drover.model.update.UpdateQuestion;
 import io.drover.model.update.UpdateQuestion.Kind;
+import io.drover.model.update.UpdateWait;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -49,7 +50,7 @@ public final class TurnReports {
      *
      * @param guests says why a host's guests, or its Windows cluster, show that it does not work
      */
-    public static void advance(Round round, Function<TurnQuestions, Optional<Shortfall>> guests) {
+    public static void advance(Round round, Function<TurnQuestions, Optional<Finding<UpdateWait>>> guests) {
         if (round.changesSettings()) {
             return;
         }
@@ -94,7 +95,8 @@ public final class TurnReports {
                 .orElse(view.settings());
     }
 
-    private static TurnReport observed(TurnQuestions stored, Function<TurnQuestions, Optional<Shortfall>> guests) {
+    private static TurnReport observed(
+            TurnQuestions stored, Function<TurnQuestions, Optional<Finding<UpdateWait>>> guests) {
         TurnQuestions turn = stored.with(withInstalled(stored, answered(stored)));
         turn = turn.with(turn.report()
                 .failed(turn.report().brokenStart().map(why -> "a test VM no longer starts on it: " + why)));
@@ -105,13 +107,13 @@ public final class TurnReports {
         turn = turn.with(new HostTrials(turn).observed());
         if (turn.report().backAt().isPresent()) {
             turn = turn.with(turn.report()
-                    .failed(guests.apply(turn).filter(Shortfall::isFinal).map(Shortfall::why)));
+                    .failed(guests.apply(turn).filter(Finding::isLasting).map(Finding::text)));
         }
         return asked(turn, turn.report());
     }
 
     private static boolean isProvenLate(
-            TurnQuestions turn, TurnReport observed, Function<TurnQuestions, Optional<Shortfall>> guests) {
+            TurnQuestions turn, TurnReport observed, Function<TurnQuestions, Optional<Finding<UpdateWait>>> guests) {
         return turn.stage().isEmpty()
                 && observed.equals(turn.report())
                 && observed.hasPassed()

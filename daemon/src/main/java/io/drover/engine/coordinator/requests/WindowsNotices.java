@@ -5,11 +5,11 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.windows.WindowsPicture;
+import io.drover.model.Finding;
 import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.ActionOption;
 import io.drover.model.remedy.Remedy;
-import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.PartState;
 import java.util.Optional;
@@ -29,11 +29,11 @@ final class WindowsNotices {
         }
         return new WindowsClusters(view)
                 .clearance(host).stream()
-                        .flatMap(clearance -> clearance.onDrain(ConcernKind.Effect.BLOCKS).stream())
+                        .flatMap(clearance -> clearance.onDrain(Finding.Effect.BLOCKS).stream())
                         .findFirst()
                         .map(concern -> Verdicts.refused(
                                 what,
-                                concern.why(),
+                                concern.text(),
                                 Remedy.of("wait until the storage is whole", ActionKind.SHOW_STATUS),
                                 Remedy.of("to ask Windows anyway, add", Action.repeat(ActionOption.FORCE))));
     }
@@ -42,18 +42,14 @@ final class WindowsNotices {
     static Plan addedTo(Plan plan, ClusterView view, NodeView host) {
         WindowsClusters windows = new WindowsClusters(view);
         Stream<String> warnings = windows.clearance(host).stream()
-                .flatMap(
-                        clearance -> clearance
-                                .onDrain(
-                                        ConcernKind.Effect.BLOCKS,
-                                        ConcernKind.Effect.UNCHECKED,
-                                        ConcernKind.Effect.WARNS)
+                .flatMap(clearance ->
+                        clearance
+                                .onDrain(Finding.Effect.BLOCKS, Finding.Effect.UNCHECKED, Finding.Effect.WARNS)
                                 .stream())
-                .filter(concern -> !concern.part().equalsIgnoreCase(PartLabels.node(WindowsClusters.nameOf(host))))
-                .map(concern -> (concern.kind().onReboot() == ConcernKind.Effect.BLOCKS
-                                ? "do not reboot it yet: "
-                                : "warning: ")
-                        + concern.why());
+                .filter(concern -> !concern.subject().equalsIgnoreCase(PartLabels.node(WindowsClusters.nameOf(host))))
+                .map(concern ->
+                        (concern.kind().onReboot() == Finding.Effect.BLOCKS ? "do not reboot it yet: " : "warning: ")
+                                + concern.text());
         Stream<String> ofStorage = windows.of(host).map(windows::picture).stream()
                 .flatMap(picture -> ofSpacesDirect(picture, WindowsClusters.nameOf(host)));
         return plan.withNotes(Stream.of(plan.notes().stream(), ofStorage, warnings)
@@ -66,7 +62,8 @@ final class WindowsNotices {
             String disks = "Get-StorageFaultDomain -Type StorageScaleUnit | Where-Object FriendlyName -eq '"
                     + node.replace("'", "''") + "' | ";
             return Stream.of(
-                    "Storage Spaces Direct has one copy less from the host's shutdown until the repair after its return",
+                    "Storage Spaces Direct has one copy less from the host's shutdown until the repair after its"
+                            + " return",
                     "before the shutdown: " + disks + "Enable-StorageMaintenanceMode",
                     "before the resume: " + disks + "Disable-StorageMaintenanceMode");
         }

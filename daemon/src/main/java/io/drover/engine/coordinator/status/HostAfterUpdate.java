@@ -12,14 +12,15 @@ import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
+import io.drover.model.Finding;
 import io.drover.model.node.NodeMode;
 import io.drover.model.text.Words;
 import io.drover.model.update.GuestStop;
 import io.drover.model.update.HostTurn;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.update.Shortfall;
 import io.drover.model.update.TurnReport;
 import io.drover.model.update.UpdateQuestion;
+import io.drover.model.update.UpdateWait;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
@@ -62,45 +63,45 @@ public final class HostAfterUpdate {
      * Returns what is still missing; empty if nothing is, or if the host is not returning from its commands. While the update
      * keeps the host paused, only what must hold before its resume counts.
      */
-    public static Optional<Shortfall> shortfall(ClusterView view, NodeView host) {
+    public static Optional<Finding<UpdateWait>> shortfall(ClusterView view, NodeView host) {
         return TurnQuestions.of(view, host.id())
                 .filter(turn -> turn.stage().equals(Optional.of(RollingUpdate.Stage.RETURNING)))
                 .flatMap(HostAfterUpdate::shortfall);
     }
 
     /** Returns what is still missing in a host's turn, or after it. */
-    static Optional<Shortfall> shortfall(TurnQuestions turn) {
+    static Optional<Finding<UpdateWait>> shortfall(TurnQuestions turn) {
         TurnReport report = turn.report();
         boolean awaitsResume = turn.stage().isPresent() && turn.host().record().isPausedByUpdate();
         // A host that has only lost its update is as good as before, and returns to service.
         Optional<String> failure = report.failure()
                 .filter(_ -> !awaitsResume || report.checkAfter().isEmpty());
         if (failure.isPresent()) {
-            return failure.map(Shortfall::failure);
+            return failure.map(UpdateWait::hostFailed);
         } else if (!turn.boot().equals(Optional.of(report.backIn()))
                 || turn.open().equals(Optional.of(UpdateQuestion.Kind.TEST_AFTER))) {
-            return Optional.of(Shortfall.notYet("its test VM has not started yet"));
+            return Optional.of(UpdateWait.RETURN.because("its test VM has not started yet"));
         } else if (awaitsResume) {
-            return new WindowsHost(turn.view(), turn.host()).absence().map(Shortfall::notYet);
+            return new WindowsHost(turn.view(), turn.host()).absence().map(UpdateWait.RETURN::because);
         }
         HostTrials trials = new HostTrials(turn);
         // A failure of its guests ends the turn only once the report has it.
         return ofGuests(turn)
-                .map(found -> Shortfall.notYet(found.why()))
-                .or(() -> turn.open().map(_ -> Shortfall.notYet("it is being checked for updates again")))
+                .map(found -> found.lasting(false))
+                .or(() -> turn.open().map(_ -> UpdateWait.RETURN.because("it is being checked for updates again")))
                 .or(() -> report.hasPassed()
-                        ? Optional.of(Shortfall.notYet("the VM of its trial is moving back"))
+                        ? Optional.of(UpdateWait.RETURN.because("the VM of its trial is moving back"))
                                 .filter(_ -> trials.isUnderWay())
                         : Optional.of(trials.shortfall()));
     }
 
     /** Returns what the host's Windows cluster and its guests have against it. */
-    public static Optional<Shortfall> ofGuests(TurnQuestions turn) {
+    public static Optional<Finding<UpdateWait>> ofGuests(TurnQuestions turn) {
         return new HostAfterUpdate(turn).ofGuests();
     }
 
-    private Optional<Shortfall> ofGuests() {
-        Optional<Shortfall> absence = windows.absence().map(Shortfall::notYet);
+    private Optional<Finding<UpdateWait>> ofGuests() {
+        Optional<Finding<UpdateWait>> absence = windows.absence().map(UpdateWait.RETURN::because);
         if (absence.isPresent() || (turn.isPresent() && host.record().isPausedByUpdate())) {
             return absence;
         }
@@ -116,25 +117,26 @@ public final class HostAfterUpdate {
         // A VM that has failed over to the host can show a bad patch too.
         Stream<VmRecord> failedHere =
                 view.vms().values().stream().filter(vm -> failureOnHost(vm).isPresent());
-        Stream<Optional<Shortfall>> ofVms = Stream.concat(own, failedHere).map(vm -> ofVm(vm, states));
+        Stream<Optional<Finding<UpdateWait>>> ofVms =
+                Stream.concat(own, failedHere).map(vm -> ofVm(vm, states));
         // An administrator who has drained the host meanwhile keeps it paused and empty.
-        Stream<Optional<Shortfall>> ofHost =
+        Stream<Optional<Finding<UpdateWait>>> ofHost =
                 host.record().mode() == NodeMode.ACTIVE ? Stream.of(ofWindowsPause(), ofRoles()) : Stream.empty();
         return Stream.concat(ofHost, ofVms)
                 .flatMap(Optional::stream)
-                .min(Comparator.comparing(shortfall -> !shortfall.isFinal()));
+                .min(Comparator.comparing(shortfall -> !shortfall.isLasting()));
     }
 
-    private Optional<Shortfall> ofWindowsPause() {
+    private Optional<Finding<UpdateWait>> ofWindowsPause() {
         boolean isPaused =
                 windows.cluster().isPresent() && host.record().windowsPause().isPresent();
         return isPaused
-                ? Optional.of(Shortfall.notYet(
+                ? Optional.of(UpdateWait.RETURN.because(
                         WindowsDrains.refusal(view, host.id()).orElse("it is still paused in its Windows cluster")))
                 : Optional.empty();
     }
 
-    private Optional<Shortfall> ofVm(VmRecord vm, VmStates states) {
+    private Optional<Finding<UpdateWait>> ofVm(VmRecord vm, VmStates states) {
         if (isLeftToAPerson(vm)) {
             return Optional.empty();
         }
@@ -144,15 +146,17 @@ public final class HostAfterUpdate {
         VmStates.Condition condition = states.of(vm);
         Optional<VmFailure> failure = failureOnHost(vm);
         if (failure.isPresent() && (hasLeftOrGivenUp || condition.state() != VmState.RUNNING)) {
-            return Optional.of(new Shortfall(
-                    "VM " + vm.id() + " has failed on it: " + failure.get().reason(), hasLeftOrGivenUp));
+            return Optional.of(UpdateWait.RETURN
+                    .because("VM " + vm.id() + " has failed on it: "
+                            + failure.get().reason())
+                    .lasting(hasLeftOrGivenUp));
         } else if (condition.state() != VmState.RUNNING) {
-            return Optional.of(Shortfall.notYet("VM " + vm.id() + " is " + Words.of(condition.state())
+            return Optional.of(UpdateWait.RETURN.because("VM " + vm.id() + " is " + Words.of(condition.state())
                     + (condition.message().isEmpty() ? "" : ": " + condition.message())));
         } else if (!Reports.isWorking(view, vm)) {
-            return Optional.of(Shortfall.notYet("VM " + vm.id() + " is unresponsive"));
+            return Optional.of(UpdateWait.RETURN.because("VM " + vm.id() + " is unresponsive"));
         }
-        return StartOrder.whyNotReady(view, vm).map(why -> Shortfall.notYet("VM " + vm.id() + why));
+        return StartOrder.whyNotReady(view, vm).map(why -> UpdateWait.RETURN.because("VM " + vm.id() + why));
     }
 
     private boolean isLeftToAPerson(VmRecord vm) {
@@ -187,7 +191,7 @@ public final class HostAfterUpdate {
                         .reduce((earlier, later) -> later));
     }
 
-    private Optional<Shortfall> ofRoles() {
+    private Optional<Finding<UpdateWait>> ofRoles() {
         Set<String> groups = Set.copyOf(turn.map(HostTurn::roles).orElse(List.of()));
         String self = WindowsClusters.nameOf(host);
         return windows.allRoles().stream()
@@ -195,9 +199,9 @@ public final class HostAfterUpdate {
                         groups.contains(role.group()) && !windows.windows().isStoppedOnPurpose(role))
                 .filter(role -> role.state() != RoleState.ONLINE)
                 .map(role -> role.state() == RoleState.FAILED && role.owner().equalsIgnoreCase(self)
-                        ? Shortfall.failure("the role " + role.name() + " has failed on it")
-                        : Shortfall.notYet("the role " + role.name() + " is "
+                        ? UpdateWait.hostFailed("the role " + role.name() + " has failed on it")
+                        : UpdateWait.RETURN.because("the role " + role.name() + " is "
                                 + role.state().text()))
-                .min(Comparator.comparing(shortfall -> !shortfall.isFinal()));
+                .min(Comparator.comparing(shortfall -> !shortfall.isLasting()));
     }
 }

@@ -8,6 +8,7 @@ import io.drover.engine.placement.MoveAnswer;
 import io.drover.engine.placement.MoveVerdict;
 import io.drover.engine.windows.Clearance;
 import io.drover.engine.windows.RoleFit;
+import io.drover.model.Finding;
 import io.drover.model.Grade;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -23,7 +24,6 @@ import io.drover.model.report.HostReading.Part;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.MoveCondition;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.Ruling;
@@ -172,7 +172,7 @@ public final class Inspection {
 
     /** Takes the roles that the ruling is about. */
     private GradedAnswer answer(Ruling ruling, List<RoleFit> roles) {
-        Set<String> parts = ruling.reasons().stream().map(Concern::part).collect(Collectors.toSet());
+        Set<String> parts = ruling.reasons().stream().map(Finding::subject).collect(Collectors.toSet());
         Set<MoveCondition> causes = EnumSet.noneOf(MoveCondition.class);
         roles.stream()
                 .filter(fit -> parts.contains(PartLabels.role(fit.role().group())))
@@ -252,7 +252,7 @@ public final class Inspection {
         GradedAnswer drain = answer(clearance.canBeEmptied(), clearance.roles())
                 .with(
                         MoveCondition.PAUSE,
-                        !clearance.onDrain(ConcernKind.Effect.BLOCKS).isEmpty())
+                        !clearance.onDrain(Finding.Effect.BLOCKS).isEmpty())
                 .with(MoveCondition.SAVED_MOVE, !clearance.stoppedByDrain().isEmpty());
         return new JudgedHost(
                 names.of(id),

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.windows.Clearance;
 import io.drover.engine.windows.ClusterConcerns;
 import io.drover.engine.windows.RoleFit;
+import io.drover.model.Finding;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -41,7 +42,6 @@ import io.drover.model.vm.ReplicationFindingKind;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.WindowsCluster;
@@ -188,27 +188,27 @@ final class InspectionFindings {
         new ClusterConcerns(windows.picture(cluster)).all().forEach(concern -> addConcern(concern, cluster));
     }
 
-    private void addConcern(Concern concern, WindowsCluster cluster) {
+    private void addConcern(Finding<ConcernKind> concern, WindowsCluster cluster) {
         ConcernKind kind = concern.kind();
         InspectionCheck check = checkOf(concern);
         Optional<Fault> fault = SignalFaults.of(concern, cluster, false);
-        List<String> about = List.of(PartLabels.subject(concern.part(), cluster));
+        List<String> about = List.of(PartLabels.subject(concern.subject(), cluster));
         fault.ifPresent(its -> add(check, its));
         if (kind == ConcernKind.NODE_PAUSED) {
             String remedy = "when the work on it is done, run there: Resume-ClusterNode -Failback Immediate";
             List<String> node = cluster.nodes().stream()
                     .map(WindowsCluster.Node::name)
-                    .filter(name -> PartLabels.node(name).equals(concern.part()))
+                    .filter(name -> PartLabels.node(name).equals(concern.subject()))
                     .toList();
-            add(Level.WARNING, check, OwnKind.NODE_PAUSED, concern.part(), node, why(concern), remedy);
+            add(Level.WARNING, check, OwnKind.NODE_PAUSED, concern.subject(), node, why(concern), remedy);
         } else if (kind == ConcernKind.SIGNAL_UNKNOWN || kind == ConcernKind.NEEDED_SIGNAL_UNKNOWN) {
-            add(Level.NOT_CHECKED, check, OwnKind.SIGNAL, concern.part(), about, concern.why(), "");
+            add(Level.NOT_CHECKED, check, OwnKind.SIGNAL, concern.subject(), about, concern.text(), "");
         } else if (!SignalFaults.isToldElsewhere(kind) && fault.isEmpty()) {
-            add(Level.ADVICE, check, OwnKind.NOTICE, concern.part(), about, concern.why(), "");
+            add(Level.ADVICE, check, OwnKind.NOTICE, concern.subject(), about, concern.text(), "");
         }
     }
 
-    private static InspectionCheck checkOf(Concern concern) {
+    private static InspectionCheck checkOf(Finding<ConcernKind> concern) {
         return switch (concern.kind()) {
             case STORAGE_INACCESSIBLE,
                     REDUNDANCY_LOST,
@@ -234,7 +234,7 @@ final class InspectionFindings {
             // The only unknown part that is no signal is the server of the witness.
             case SIGNAL_UNKNOWN, NEEDED_SIGNAL_UNKNOWN ->
                 checkOf(Stream.of(Signal.values())
-                        .filter(signal -> PartLabels.of(signal).equals(concern.part()))
+                        .filter(signal -> PartLabels.of(signal).equals(concern.subject()))
                         .findFirst()
                         .orElse(Signal.WITNESS));
         };
@@ -316,8 +316,8 @@ final class InspectionFindings {
     }
 
     /** Nobody can tell from outside who has paused a node. */
-    static String why(Concern concern) {
-        return concern.kind() == ConcernKind.NODE_PAUSED ? concern.part() + " is paused" : concern.why();
+    static String why(Finding<ConcernKind> concern) {
+        return concern.kind() == ConcernKind.NODE_PAUSED ? concern.subject() + " is paused" : concern.text();
     }
 
     /** Roles of which the same is said share a finding. */
@@ -337,7 +337,7 @@ final class InspectionFindings {
                                             isRefused(worse),
                                             !isRefused(drain),
                                             !isRefused(failover),
-                                            concern.why(),
+                                            concern.text(),
                                             accepting(
                                                     kindOf(worse), drain.role().vm())),
                                     _ -> new ArrayList<>())
@@ -439,19 +439,20 @@ final class InspectionFindings {
                         vm -> new Fate(replicated.contains(vm), accepting(ObstacleKind.NOT_CLUSTERED, vm)),
                         LinkedHashMap::new,
                         Collectors.toList()))
-                .forEach(
-                        (fate, vms) -> add(
-                                fate.hasReplica() ? Level.ADVICE : Level.WARNING,
-                                InspectionCheck.OTHER_VMS,
-                                ObstacleKind.NOT_CLUSTERED,
-                                host,
-                                vms,
-                                Summaries.names(vms) + (vms.size() == 1 ? " is no role" : " are no roles")
-                                        + " of a Windows cluster, and would stop with " + host
-                                        + (fate.hasReplica() ? "" : prospects(host, vms)),
-                                fate.hasReplica()
-                                        ? "accept that downtime, or make a planned failover in Hyper-V Manager before the reboot"
-                                        : "move or shut down before the reboot; in a Windows cluster: Add-ClusterVirtualMachineRole"));
+                .forEach((fate, vms) -> add(
+                        fate.hasReplica() ? Level.ADVICE : Level.WARNING,
+                        InspectionCheck.OTHER_VMS,
+                        ObstacleKind.NOT_CLUSTERED,
+                        host,
+                        vms,
+                        Summaries.names(vms) + (vms.size() == 1 ? " is no role" : " are no roles")
+                                + " of a Windows cluster, and would stop with " + host
+                                + (fate.hasReplica() ? "" : prospects(host, vms)),
+                        fate.hasReplica()
+                                ? "accept that downtime, or make a planned failover in Hyper-V Manager before"
+                                        + " the reboot"
+                                : "move or shut down before the reboot; in a Windows cluster:"
+                                        + " Add-ClusterVirtualMachineRole"));
     }
 
     private String prospects(NodeId host, List<VmId> vms) {

@@ -13,10 +13,10 @@ import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.engine.coordinator.view.WindowsTurn;
 import io.drover.engine.update.ClusterSnapshot;
-import io.drover.engine.update.Holdup;
 import io.drover.engine.update.TurnAnswers;
 import io.drover.engine.update.UpdateGate;
 import io.drover.engine.windows.RoleFit;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
@@ -33,7 +33,7 @@ import io.drover.model.problem.Cause;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.report.NodeReport;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.update.Shortfall;
+import io.drover.model.update.UpdateWait;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -149,8 +149,7 @@ public final class UpdateSnapshots {
         }
         WindowsTurn turn = new WindowsTurn(host);
         return new ClusterSnapshot.InWindows(
-                turn.holdup()
-                        .map(why -> new Holdup(turn.awaitsReading() ? Holdup.Kind.READING : Holdup.Kind.QUORUM, why)),
+                turn.holdup().map(why -> (turn.awaitsReading() ? UpdateWait.READING : UpdateWait.QUORUM).because(why)),
                 turn.futility().map(futility),
                 WindowsDrains.refusal(view, host.host().id()),
                 turn.awaitedRepair(),
@@ -182,7 +181,7 @@ public final class UpdateSnapshots {
 
     private Optional<ClusterSnapshot.Update> update(UpdatedHost updated) {
         boolean ownsPause = updated.host().record().isPausedByUpdate();
-        Optional<Shortfall> shortfall = HostAfterUpdate.shortfall(view, updated.host());
+        Optional<Finding<UpdateWait>> shortfall = HostAfterUpdate.shortfall(view, updated.host());
         if (!ownsPause && updated.turn().isEmpty() && shortfall.isEmpty()) {
             return Optional.empty();
         }

@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.windows.ClusterConcerns;
 import io.drover.engine.windows.WindowsPicture;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeRecord;
@@ -23,7 +24,6 @@ import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmRecord;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
@@ -85,7 +85,7 @@ public final class WindowsProblems {
                         .filter(concern -> !SignalFaults.isToldElsewhere(concern.kind())
                                 && SignalFaults.of(concern, picture.cluster(), isUpdating)
                                         .isEmpty())
-                        .map(Concern::why)
+                        .map(Finding::text)
                         .toList();
     }
 

@@ -3,10 +3,10 @@ package io.drover.engine.coordinator.view;
 import io.drover.engine.windows.Clearance;
 import io.drover.engine.windows.RoleFit;
 import io.drover.engine.windows.WindowsPicture;
+import io.drover.model.Finding;
 import io.drover.model.Grade;
 import io.drover.model.settings.Signal;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.Ruling;
@@ -62,9 +62,8 @@ public final class WindowsTurn {
         return picture.filter(_ -> stage.equals(Optional.of(RollingUpdate.Stage.DRAINING)))
                 .filter(known ->
                         known.has(PartState.SPACES_DIRECT_BEFORE_2022) && known.has(PartState.POOL_DISK_IN_MAINTENANCE))
-                .map(
-                        _ ->
-                                "pool disks are in maintenance mode before its command has run, and may be those of another node");
+                .map(_ -> "pool disks are in maintenance mode before its command has run, and may be those of"
+                        + " another node");
     }
 
     private Optional<String> awaitedReading() {
@@ -93,7 +92,7 @@ public final class WindowsTurn {
         return clearance.stream()
                 .flatMap(known -> known.concerns().stream())
                 .filter(concern -> concern.kind().lacksRedundancy())
-                .map(Concern::why)
+                .map(Finding::text)
                 .findFirst()
                 .or(() -> picture.flatMap(known -> known.trouble(Signal.STORAGE))
                         .map(trouble -> "its storage could not be checked: " + trouble))

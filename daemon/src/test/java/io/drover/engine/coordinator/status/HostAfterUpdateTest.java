@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.WindowsHost;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
@@ -21,10 +22,10 @@ import io.drover.model.problem.FaultCatalog;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.update.Shortfall;
 import io.drover.model.update.TestStart;
 import io.drover.model.update.TurnReport;
 import io.drover.model.update.UpdateHistory;
+import io.drover.model.update.UpdateWait;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
@@ -70,12 +71,12 @@ class HostAfterUpdateTest {
         cluster.put(cluster.node("hv1").withWindowsPause(Optional.empty()));
     }
 
-    private Optional<Shortfall> shortfall() {
+    private Optional<Finding<UpdateWait>> shortfall() {
         return HostAfterUpdate.shortfall(
                 cluster.view(), cluster.view().node(HV1).orElseThrow());
     }
 
-    private Optional<Shortfall> shortfallAfter(int seconds) {
+    private Optional<Finding<UpdateWait>> shortfallAfter(int seconds) {
         cluster.ticks(seconds);
         return shortfall();
     }
@@ -89,7 +90,7 @@ class HostAfterUpdateTest {
     void aHostWorksOnceItHasRejoinedAndAVmHasMigratedBack() {
         drainAndUpdate(Immovable.FAIL);
         windows.node("HV1", WindowsNodeState.DOWN);
-        assertThat(shortfallAfter(2)).contains(Shortfall.notYet("it is down in its Windows cluster"));
+        assertThat(shortfallAfter(2)).contains(UpdateWait.RETURN.because("it is down in its Windows cluster"));
         windows.node("HV1", WindowsNodeState.DRAINED);
         assertThat(shortfallAfter(2)).isEmpty();
 
@@ -105,7 +106,7 @@ class HostAfterUpdateTest {
         windows.role("r1", "HV2", RoleState.OFFLINE);
         assertThat(shortfallAfter(30)).isEmpty();
         windows.role("r1", "HV1", RoleState.FAILED);
-        assertThat(shortfallAfter(3)).contains(Shortfall.failure("the role r1 has failed on it"));
+        assertThat(shortfallAfter(3)).contains(UpdateWait.hostFailed("the role r1 has failed on it"));
     }
 
     @Test
@@ -116,7 +117,7 @@ class HostAfterUpdateTest {
         resume();
         windows.role("r1", "HV1", RoleState.ONLINE);
 
-        assertThat(shortfallAfter(60)).contains(Shortfall.notYet("VM web has not run for 5m yet"));
+        assertThat(shortfallAfter(60)).contains(UpdateWait.RETURN.because("VM web has not run for 5m yet"));
         cluster.begin(Requests.stop("web"));
         assertThat(HostAfterUpdate.ofGuests(
                         TurnQuestions.of(cluster.ticks(2).view()).orElseThrow()))
@@ -149,8 +150,8 @@ class HostAfterUpdateTest {
         drainAndUpdate(Immovable.SHUT_DOWN);
         cluster.startFails("web", "hv1", 99);
         resume();
-        cluster.until(() -> shortfall().filter(Shortfall::isFinal).isPresent(), Duration.ofMinutes(2));
-        String why = shortfall().orElseThrow().why();
+        cluster.until(() -> shortfall().filter(Finding::isLasting).isPresent(), Duration.ofMinutes(2));
+        String why = shortfall().orElseThrow().text();
         assertThat(why).startsWith("VM web has failed on it");
         store(run -> run.after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, why))
                 .withRunner(""));

@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.update.UpdateGate;
+import io.drover.model.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
@@ -29,9 +30,9 @@ import io.drover.model.report.UpdateFacts;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.update.DrainPolicy;
 import io.drover.model.update.RollingUpdateOrder;
-import io.drover.model.update.Shortfall;
 import io.drover.model.update.TestStart;
 import io.drover.model.update.TurnReport;
+import io.drover.model.update.UpdateWait;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.windows.RoleState;
 import java.time.Duration;
@@ -242,10 +243,11 @@ public record HostTrials(TurnQuestions turn) {
     }
 
     /** Returns why the host has not passed. It is final if only a person or a resume can change that. */
-    public Shortfall shortfall() {
+    public Finding<UpdateWait> shortfall() {
         TurnReport report = observed();
         if (isMoving() || !report.equals(turn.report()) || report.backAt().isEmpty()) {
-            return Shortfall.notYet("no VM has " + (report.isStartEnough() ? "started on" : "migrated to") + " it yet");
+            return UpdateWait.RETURN.because(
+                    "no VM has " + (report.isStartEnough() ? "started on" : "migrated to") + " it yet");
         } else if (!report.hasStartedAVm() && (report.isStartEnough() || !lacksTestVm(turn.host()))) {
             return unproven("no VM has started on it"
                     + report.after().map(test -> "; test VM: " + test.why()).orElse(""));
@@ -268,11 +270,11 @@ public record HostTrials(TurnQuestions turn) {
                                 .toHost()
                                 .isEmpty()
                 ? unproven("no running VM can migrate live to it")
-                : Shortfall.notYet("no VM has migrated to it yet");
+                : UpdateWait.RETURN.because("no VM has migrated to it yet");
     }
 
-    private static Shortfall unproven(String why) {
-        return Shortfall.failure("it is unproven, because " + why);
+    private static Finding<UpdateWait> unproven(String why) {
+        return UpdateWait.hostFailed("it is unproven, because " + why);
     }
 
     private boolean hasArrival() {

@@ -142,9 +142,9 @@ public final class RolePlans {
                 .toList();
         return stopped.isEmpty()
                 ? List.of()
-                : List.of(
-                        "Windows saves or stops " + Summaries.names(stopped)
-                                + " instead of a live migration, which disconnects users; MoveTypeThreshold and DefaultMoveType decide that");
+                : List.of("Windows saves or stops " + Summaries.names(stopped)
+                        + " instead of a live migration, which disconnects users; MoveTypeThreshold and"
+                        + " DefaultMoveType decide that");
     }
 
     private static String whyLeaving(RoleTargets targets, RoleStep step) {
@@ -152,7 +152,7 @@ public final class RolePlans {
                 + targets.inDrain(step)
                         .flatMap(RoleFit::concern)
                         .map(concern -> (concern.kind() == ConcernKind.ROLE_BUSY ? "; " : "; not checked, because ")
-                                + concern.why())
+                                + concern.text())
                         .orElse("");
     }
 }
