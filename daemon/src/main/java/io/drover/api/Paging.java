@@ -3,9 +3,10 @@ package io.drover.api;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
+import io.drover.model.problem.Cause;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.platform.messages.FaultMessages;
@@ -63,7 +64,9 @@ record Paging(int size, String token) {
         }
         GetStatusResponse.Builder page = whole.toBuilder();
         if (whole.getProblemsCount() > PROBLEMS) {
-            Fault rest = FaultCatalog.more(whole.getProblemsCount() - PROBLEMS);
+            Fault rest = FaultKind.OTHER
+                    .about("", whole.getProblemsCount() - PROBLEMS)
+                    .because(Cause.TOO_MANY);
             FaultMessages.setProblems(
                     page,
                     Stream.concat(FaultMessages.problems(whole).limit(PROBLEMS), Stream.of(rest))

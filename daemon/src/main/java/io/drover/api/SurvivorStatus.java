@@ -15,8 +15,8 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.VoterSet;
 import io.drover.model.problem.Cause;
+import io.drover.model.problem.CoordinatorFaults;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.WindowsFaults;
@@ -120,7 +120,7 @@ public final class SurvivorStatus {
         boolean hasCoordinatorFailed = !leaving.contains(coordinator)
                 && view.node(coordinator).flatMap(NodeView::live).isEmpty();
         return isCaused && !hasCoordinatorFailed && leaving.containsAll(missing)
-                ? Optional.of(FaultCatalog.handover(leaving))
+                ? Optional.of(CoordinatorFaults.handover(leaving))
                 : Optional.empty();
     }
 
@@ -133,16 +133,7 @@ public final class SurvivorStatus {
     private Fault withWindows(Fault why) {
         return new WindowsClusters(view).all().isEmpty()
                 ? why
-                : new Fault(
-                        why.kind(),
-                        why.subject(),
-                        why.cause(),
-                        why.nodes(),
-                        why.vms(),
-                        why.remedy(),
-                        why.text() + "; Windows still fails its roles over",
-                        why.isPlanned(),
-                        why.ownToDo());
+                : why.withText(why.text() + "; Windows still fails its roles over");
     }
 
     /** With a third voter, the others may have quorum, and forcing it here would split the cluster. */
@@ -158,7 +149,7 @@ public final class SurvivorStatus {
                 || (why.cause() == Cause.NO_ZOOKEEPER && why.remedy() == FaultRemedy.BRING_HOSTS_BACK);
         boolean isPair = own.filter(report -> report.ensembleSize() == 2).isPresent();
         return missesOtherHost && isPair && hosts.size() == 1
-                ? FaultCatalog.withReplicasHere(
+                ? CoordinatorFaults.withReplicasHere(
                         why, self, hosts.get(0), vms.stream().map(VmRecord::id).toList())
                 : why;
     }

@@ -23,8 +23,8 @@ import io.drover.model.node.DrainStatus;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.NodeMode;
 import io.drover.model.problem.Cause;
+import io.drover.model.problem.CoordinatorFaults;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
@@ -76,7 +76,8 @@ class SurvivorStatusTest {
     }
 
     private static Fault silent(NodeId node) {
-        return FaultCatalog.noServerMajority(List.of(node.value()), List.of()).affecting(List.of(node), List.of());
+        return CoordinatorFaults.noServerMajority(List.of(node.value()), List.of())
+                .affecting(List.of(node), List.of());
     }
 
     @Nested
@@ -182,7 +183,8 @@ class SurvivorStatusTest {
             NodeReport own = windows.cluster.host(HV1).report();
             Instant now = windows.cluster.now();
             known = survivor.observe(known, own, Optional.empty(), now);
-            return new SurvivorStatus(HV1, known, Optional.of(own), now).of(FaultCatalog.cutOff(HV1), Optional.of(HV2));
+            return new SurvivorStatus(HV1, known, Optional.of(own), now)
+                    .of(CoordinatorFaults.cutOff(HV1), Optional.of(HV2));
         }
 
         @Test
@@ -227,7 +229,7 @@ class SurvivorStatusTest {
 
             assertThat(FaultMessages.all(status))
                     .map(Fault::text)
-                    .containsExactly(FaultCatalog.cutOff(HV1).text() + "; Windows still fails its roles over");
+                    .containsExactly(CoordinatorFaults.cutOff(HV1).text() + "; Windows still fails its roles over");
             assertThat(status.getNodes(1).getMessage()).isEqualTo("its state is not known without a coordinator");
         }
 
@@ -272,7 +274,7 @@ class SurvivorStatusTest {
                     .containsExactly(
                             NodeState.NODE_STATE_ISOLATED, NodeState.NODE_STATE_UP, NodeState.NODE_STATE_JOINING);
             assertThat(status.getVms(0).getState()).isEqualTo(VmState.VM_STATE_UNMONITORED);
-            assertThat(FaultMessages.all(status)).containsExactly(FaultCatalog.election());
+            assertThat(FaultMessages.all(status)).containsExactly(CoordinatorFaults.election());
         }
 
         @Test
@@ -306,8 +308,8 @@ class SurvivorStatusTest {
 
             assertThat(FaultMessages.all(status(read(cluster), silent(HV2), Optional.of(HV1))))
                     .containsExactly(silent(HV2));
-            assertThat(FaultMessages.all(status(read(cluster, HV2), FaultCatalog.election(), Optional.of(HV2))))
-                    .containsExactly(FaultCatalog.election());
+            assertThat(FaultMessages.all(status(read(cluster, HV2), CoordinatorFaults.election(), Optional.of(HV2))))
+                    .containsExactly(CoordinatorFaults.election());
         }
     }
 }

@@ -151,9 +151,10 @@ class InspectionFindingsTest extends ControlFixture {
 
     @Test
     void whatEndangersNoVmIsNoProblem() throws Exception {
-        InspectionReport inspection = after(
-                "host/volume?host=hv3&drive=C:&used=99 host/volume?host=hv1&drive=C:&used=99 host/volume?host=hv3&drive=D:&used=90"
-                        + " vm/checkpoint?vm=erp vm/backup?vm=web&step=merge cluster/pool?used=50&thin=true");
+        InspectionReport inspection =
+                after("host/volume?host=hv3&drive=C:&used=99 host/volume?host=hv1&drive=C:&used=99"
+                        + " host/volume?host=hv3&drive=D:&used=90 vm/checkpoint?vm=erp vm/backup?vm=web&step=merge"
+                        + " cluster/pool?used=50&thin=true");
 
         assertThat(inspection.findings())
                 .extracting(EstateFinding::level, EstateFinding::text)

@@ -15,6 +15,7 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.hypervisor.MoveFindings;
 import io.drover.hypervisor.Reception;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestState;

@@ -1,7 +1,7 @@
 package io.drover.api.access;
 
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertificateLedger.Line;
 import io.drover.tls.CertificateSubject;
@@ -83,8 +83,12 @@ public final class ExpiringCredentials {
                 .sorted(Comparator.comparing(Line::expires))
                 .forEachOrdered(line -> byHolder.putIfAbsent(
                         line.name(),
-                        FaultCatalog.credentialsExpire(
-                                line.name(), line.role(), line.serial(), line.expires(), clock.instant())));
+                        FaultKind.CREDENTIALS_EXPIRING.about(
+                                line.name(),
+                                line.role(),
+                                line.serial(),
+                                line.expires().isBefore(clock.instant()) ? "expired" : "expire",
+                                line.expires())));
         return List.copyOf(byHolder.values());
     }
 

@@ -9,7 +9,6 @@ import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
-import io.drover.model.problem.FaultTitles;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
@@ -113,7 +112,7 @@ final class Headline {
     private static void describe(FaultGroup group, ObjectNode cause) {
         Fault lead = group.lead();
         List<String> vms = group.vms();
-        cause.put("title", FaultTitles.of(group))
+        cause.put("title", group.title())
                 .put("isCritical", group.isCritical())
                 .put("isPlanned", group.all().allMatch(Fault::isPlanned))
                 .put("kind", lead.kind().label())

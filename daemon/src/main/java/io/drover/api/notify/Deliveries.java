@@ -5,7 +5,7 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.text.Summaries;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,7 +57,7 @@ final class Deliveries {
                 .ifPresent(last -> attempt(
                         last.missed,
                         List.of(),
-                        List.of(FaultCatalog.alertsUndelivered(target, agent.self(), last.why))));
+                        List.of(FaultKind.ALERTS_UNDELIVERED.about(target, agent.self(), last.why))));
     }
 
     private boolean attempt(NotificationSender sender, List<Fault> begun, List<Fault> over) {

@@ -4,7 +4,6 @@ import io.drover.model.NodeId;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
-import io.drover.model.problem.FaultTitles;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.RemedyText;
@@ -68,12 +67,10 @@ public record Notification(String cluster, NodeId sender, Instant at, List<Fault
 
     private static List<String> beginning(FaultGroup group) {
         List<String> lines = new ArrayList<>();
-        String severity = group.others().isEmpty()
-                ? FaultTitles.severity(group.lead())
-                : FaultTitles.severity(group.isCritical());
-        lines.add(severity.toUpperCase(Locale.ROOT) + ": " + FaultTitles.of(group));
+        String severity = group.others().isEmpty() ? group.lead().severityWord() : group.severityWord();
+        lines.add(severity.toUpperCase(Locale.ROOT) + ": " + group.title());
         group.all().forEach(fault -> {
-            lines.addAll(FaultTitles.details(fault));
+            lines.addAll(fault.details());
             toDo(group.besidesLead(fault)).ifPresent(line -> lines.add("  " + line));
         });
         toDo(group.lead().toDo()).ifPresent(lines::add);
@@ -85,8 +82,7 @@ public record Notification(String cluster, NodeId sender, Instant at, List<Fault
     }
 
     private static List<String> end(FaultGroup group) {
-        return Stream.concat(
-                        Stream.of("OVER: " + FaultTitles.of(group)), group.all().map(fault -> "was: " + fault.line()))
+        return Stream.concat(Stream.of("OVER: " + group.title()), group.all().map(fault -> "was: " + fault.line()))
                 .toList();
     }
 }

@@ -2,8 +2,8 @@ package io.drover.api.notify;
 
 import io.drover.api.notify.FaultTracker.News;
 import io.drover.config.NotificationConfig.Target;
+import io.drover.model.problem.CoordinatorFaults;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +77,7 @@ public final class Notifier {
             }
         }
         if (rank >= 0 && rank <= STAND_INS) {
-            List<Fault> problems = agent.problems().orElseGet(() -> List.of(FaultCatalog.coordinatorSilent()));
+            List<Fault> problems = agent.problems().orElseGet(() -> List.of(CoordinatorFaults.coordinatorSilent()));
             send(news(problems, STAND_IN_AFTER.multipliedBy(rank)));
         }
         if (rank == 0) {
@@ -91,7 +91,7 @@ public final class Notifier {
             // The cluster is only being set up.
             return;
         }
-        News news = news(agent.problemsAlone(FaultCatalog.cutOff(agent.self())), Duration.ZERO);
+        News news = news(agent.problemsAlone(CoordinatorFaults.cutOff(agent.self())), Duration.ZERO);
         boolean isNewcomer = agent.now().isBefore(newcomerUntil);
         boolean isLeftToAnother = !news.isEmpty()
                 && told.agents().stream()

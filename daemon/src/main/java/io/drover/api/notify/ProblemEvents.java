@@ -5,7 +5,6 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultGroup;
-import io.drover.model.problem.FaultTitles;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import java.time.Duration;
@@ -56,14 +55,13 @@ public final class ProblemEvents {
         notBefore = now.plus(PAUSE_PER_VM.multipliedBy(found.getVmsCount()));
         FaultTracker.News news = tracker.poll(now, Duration.ZERO, FaultMessages.all(found), logged);
         for (FaultGroup group : FaultGroup.of(news.begun())) {
-            List<String> details = FaultTitles.details(group.lead());
-            String text = FaultTitles.of(group) + (details.isEmpty() ? "" : " (" + String.join("; ", details) + ")");
+            List<String> details = group.lead().details();
+            String text = group.title() + (details.isEmpty() ? "" : " (" + String.join("; ", details) + ")");
             events.accept(Reason.of(
                     group.isCritical() ? Severity.ERROR : Severity.WARNING, EventKind.PROBLEM, Reason.CLUSTER, text));
         }
         for (FaultGroup group : FaultGroup.of(news.ended())) {
-            events.accept(Reason.of(
-                    Severity.INFO, EventKind.PROBLEM_ENDED, Reason.CLUSTER, "over: " + FaultTitles.of(group)));
+            events.accept(Reason.of(Severity.INFO, EventKind.PROBLEM_ENDED, Reason.CLUSTER, "over: " + group.title()));
         }
         tracker.told(news);
         news.begun().forEach(fault -> logged.put(fault.key(), fault));

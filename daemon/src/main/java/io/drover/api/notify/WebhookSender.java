@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultTitles;
 import io.drover.platform.json.ProtoJson;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,7 +93,7 @@ record WebhookSender(Webhook webhook, WebClient client, Secrets secrets) impleme
         faults.forEach(fault -> array.addObject()
                 .put("kind", fault.kind().label())
                 .put("subject", fault.subject())
-                .put("severity", FaultTitles.severity(fault))
+                .put("severity", fault.severityWord())
                 .put("text", fault.line()));
     }
 }

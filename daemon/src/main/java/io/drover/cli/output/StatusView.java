@@ -6,7 +6,6 @@ import io.drover.cli.output.Shortlist.Length;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
-import io.drover.model.problem.FaultTitles;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.Protection;
@@ -260,8 +259,8 @@ public final class StatusView {
 
     private List<String> news(Fault news) {
         List<String> lines = new ArrayList<>();
-        lines.add(Colour.YELLOW.paint(FaultTitles.of(new FaultGroup(news, List.of())), colours));
-        FaultTitles.details(news).forEach(detail -> lines.add("  " + detail));
+        lines.add(Colour.YELLOW.paint(new FaultGroup(news, List.of()).title(), colours));
+        news.details().forEach(detail -> lines.add("  " + detail));
         return lines;
     }
 
@@ -269,15 +268,15 @@ public final class StatusView {
     private List<String> problem(FaultGroup group) {
         List<String> lines = new ArrayList<>();
         Colour colour = group.isCritical() ? Colour.RED : Colour.YELLOW;
-        String title = FaultTitles.severity(group.isCritical()) + ": " + FaultTitles.of(group);
+        String title = group.severityWord() + ": " + group.title();
         if (group.isOfEquals()) {
             String names = group.vms().isEmpty() ? "" : ": " + Summaries.names(group.vms());
             lines.add(colour.paint(title + names, colours));
             lines.add("  for example: " + group.lead().text());
         } else {
             lines.add(colour.paint(title, colours));
-            FaultTitles.details(group.lead()).forEach(detail -> lines.add("  " + detail));
-            FaultTitles.effects(group).forEach(effect -> lines.add("  effect: " + effect));
+            group.lead().details().forEach(detail -> lines.add("  " + detail));
+            group.effects().forEach(effect -> lines.add("  effect: " + effect));
         }
         int at = status.getProblemsList().indexOf(group.lead().text());
         if (at < status.getToDoCount() && !status.getToDo(at).isEmpty()) {

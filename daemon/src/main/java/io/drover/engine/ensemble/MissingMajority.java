@@ -1,8 +1,8 @@
 package io.drover.engine.ensemble;
 
 import io.drover.model.NodeId;
+import io.drover.model.problem.CoordinatorFaults;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultRemedy;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class MissingMajority {
         if (members.isEmpty() || inCondition(ServerCondition.INTACT, members).size() > members.size() / 2) {
             return Optional.empty();
         }
-        Fault fault = FaultCatalog.noServerMajority(names(silent), names(damaged));
+        Fault fault = CoordinatorFaults.noServerMajority(names(silent), names(damaged));
         if (silent.isEmpty()) {
             return Optional.of(fault.withRemedy(FaultRemedy.ACCEPT_DATA_LOSS).affecting(nodes(damaged), List.of()));
         }

@@ -5,13 +5,14 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.Severity;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * One problem of a status, or one piece of its news. {@link FaultCatalog} makes them.
+ * One problem of a status, or one piece of its news. {@link FaultKind#about} creates them.
  *
  * @param subject the node, VM, share, rule or record; empty for the whole cluster
  * @param nodes the nodes that it affects besides its subject; for a VM, its host, and the one that it went down with
@@ -39,7 +40,7 @@ public record Fault(
         vms = List.copyOf(vms);
     }
 
-    /** Creates a fault with the usual remedy of its kind. */
+    /** Creates a fault whose text is already worded, such as one that was stored or received. */
     public static Fault of(FaultKind kind, Object subject, String text) {
         return new Fault(
                 kind,
@@ -85,7 +86,11 @@ public record Fault(
     }
 
     public Remedy toDo() {
-        return ownToDo.orElseGet(() -> FaultRemedies.usual(this));
+        return ownToDo.orElseGet(() -> remedy.toDo(this));
+    }
+
+    public Fault withText(String text) {
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, ownToDo);
     }
 
     public Fault planned(boolean isPlanned) {
@@ -109,6 +114,27 @@ public record Fault(
     /** Whether VMs are down, are about to be, or would not be restarted. */
     public boolean isCritical() {
         return severity() == Severity.ERROR;
+    }
+
+    /** Returns the word for the severity in notifications. A VM that has crashed is worth a warning. */
+    public String severityWord() {
+        if (kind == FaultKind.MAINTENANCE_ENDED && severity() == Severity.INFO) {
+            return "info";
+        }
+        return isCritical() ? "critical" : "warning";
+    }
+
+    /** Returns what the text adds to the title, as lines. */
+    public List<String> details() {
+        return switch (kind) {
+            case FAILOVER, MAINTENANCE_ENDED, OTHER ->
+                clauses().stream().skip(1).toList();
+            default -> List.of(Printable.line(text));
+        };
+    }
+
+    List<String> clauses() {
+        return List.of(Printable.line(text).split("; ", -1));
     }
 
     /** Returns the name of the host that a fault of a node, or the news of a failover, is about. */

@@ -2,16 +2,15 @@ package io.drover.model.problem;
 
 import io.drover.model.VmId;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.text.Summaries;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,26 +20,15 @@ import java.util.stream.Stream;
  * @param others in the order of the status
  */
 public record FaultGroup(Fault lead, List<Fault> others) {
-    private static final Set<FaultKind> OF_A_HOST =
-            EnumSet.of(FaultKind.NODE_DOWN, FaultKind.NODE_AWAY, FaultKind.MAINTENANCE_FAILED);
-
-    private static final Set<FaultKind> OF_A_VM = EnumSet.of(
-            FaultKind.VM_DOWN,
-            FaultKind.VM_KEPT,
-            FaultKind.VM_UNMONITORED,
-            FaultKind.VM_UNPROTECTED,
-            FaultKind.VM_HUNG,
-            FaultKind.REPLICATION_FAILING,
-            FaultKind.REPLICATION_UNKNOWN,
-            FaultKind.VM_PAUSED,
-            FaultKind.VM_UNSAFE);
 
     public FaultGroup {
         others = List.copyOf(others);
     }
 
-    /** Groups problems by their kinds, subjects and causes. A failover leads the problems of its host. The
-     * critical groups come first. Pure. */
+    /**
+     * Groups problems by their subjects, their causes and the {@link Grouping} of their kinds. A failover leads the
+     * problems of its host. The critical groups come first. Pure.
+     */
     public static List<FaultGroup> of(List<Fault> problems) {
         Map<String, Fault> ofHosts = new HashMap<>();
         Map<String, Fault> ofVms = new HashMap<>();
@@ -49,7 +37,7 @@ public record FaultGroup(Fault lead, List<Fault> others) {
             failover.vms().forEach(vm -> ofVms.put(vm.value(), failover));
         });
         for (Fault problem : problems) {
-            if (OF_A_HOST.contains(problem.kind()) || isFailedUpdate(problem)) {
+            if (problem.kind().grouping().leadsItsHost() || isFailedUpdate(problem)) {
                 ofHosts.putIfAbsent(problem.subject(), problem);
             }
             if (problem.kind() == FaultKind.NODE_DOWN
@@ -88,18 +76,16 @@ public record FaultGroup(Fault lead, List<Fault> others) {
                 .map(node -> ofHosts.get(node.value()))
                 .filter(Objects::nonNull)
                 .findFirst();
-        return switch (problem.kind()) {
-            case NO_COORDINATOR, QUORUM_AT_RISK, FENCING_ON_HOLD, VM_UNMONITORED, VM_KEPT, REPLICATION_FAILING ->
-                ofItsNodes;
-            case VM_DOWN, VM_HUNG, VM_PAUSED -> ofItsNodes.or(() -> Optional.ofNullable(ofVms.get(problem.subject())));
-            case NODE_DOWN, DRAIN_FAILED, MAINTENANCE_FAILED, UPDATE_MISSED, FENCING_DEVICE, WINDOWS_CLUSTER ->
-                Optional.ofNullable(ofHosts.get(problem.subject()));
-            case WINDOWS_CLUSTER_DEGRADED ->
+        return switch (problem.kind().grouping()) {
+            case UNDER_ITS_NODES, VM_UNDER_ITS_NODES -> ofItsNodes;
+            case VM_UNDER_ANY_CAUSE -> ofItsNodes.or(() -> Optional.ofNullable(ofVms.get(problem.subject())));
+            case HOST_OUT, UNDER_ITS_HOST -> Optional.ofNullable(ofHosts.get(problem.subject()));
+            case UNDER_ITS_NODES_OR_VMS ->
                 ofItsNodes.or(() -> problem.vms().stream()
                         .map(vm -> ofVms.get(vm.value()))
                         .filter(Objects::nonNull)
                         .findFirst());
-            default -> Optional.empty();
+            case ALONE, ALIKE, HOST_AWAY, VM -> Optional.empty();
         };
     }
 
@@ -119,12 +105,10 @@ public record FaultGroup(Fault lead, List<Fault> others) {
     }
 
     private static boolean isOneOfMany(Fault problem) {
-        return OF_A_VM.contains(problem.kind())
+        return problem.kind().grouping().isOfVm()
                 || problem.cause() == Cause.ROLE_FAILED
-                || problem.kind() == FaultKind.STALE_REGISTRATION
-                || problem.kind() == FaultKind.OLD_COPY_SAVED
-                || (problem.kind() == FaultKind.UPDATE_MISSED && !isFailedUpdate(problem))
-                || problem.kind() == FaultKind.PATH_BROKEN;
+                || problem.kind().grouping() == Grouping.ALIKE
+                || (problem.kind() == FaultKind.UPDATE_MISSED && !isFailedUpdate(problem));
     }
 
     public Stream<Fault> all() {
@@ -142,14 +126,14 @@ public record FaultGroup(Fault lead, List<Fault> others) {
 
     /** Returns how many of its VMs stay down until an administrator decides about their replicas. */
     public long undecidedVms() {
-        return all().filter(fault -> OF_A_VM.contains(fault.kind()) && fault.cause() == Cause.DECISION_NEEDED)
+        return all().filter(fault -> fault.kind().grouping().isOfVm() && fault.cause() == Cause.DECISION_NEEDED)
                 .count();
     }
 
     /** Returns the VMs that have a problem in it, or that its cause affects. */
     public List<String> vms() {
         Stream<String> own =
-                all().filter(problem -> OF_A_VM.contains(problem.kind())).map(Fault::subject);
+                all().filter(problem -> problem.kind().grouping().isOfVm()).map(Fault::subject);
         return Stream.concat(
                         own, all().flatMap(problem -> problem.vms().stream()).map(VmId::value))
                 .distinct()
@@ -159,5 +143,56 @@ public record FaultGroup(Fault lead, List<Fault> others) {
     /** Whether its problems are all alike, and none is the cause of the others. */
     public boolean isOfEquals() {
         return !others.isEmpty() && isOneOfMany(lead);
+    }
+
+    /** Returns one short line for the whole group. The problems' own texts have the details. */
+    public String title() {
+        return lead.kind().title(this);
+    }
+
+    /** Returns the titles of what follows from the group's cause. */
+    public List<String> effects() {
+        return isOfEquals()
+                ? List.of()
+                : of(others).stream().map(FaultGroup::title).toList();
+    }
+
+    /** Returns the word for the group's severity in the status and in notifications. */
+    public String severityWord() {
+        return isCritical() ? "critical" : "warning";
+    }
+
+    String subject() {
+        return lead.subject();
+    }
+
+    Cause cause() {
+        return lead.cause();
+    }
+
+    /** Returns how many problems the title stands for. */
+    int count() {
+        return isOfEquals() ? others.size() + 1 : 1;
+    }
+
+    /** Returns the VM's name, or words such as "3 VMs". */
+    String vmOrCount() {
+        return count() == 1 ? subject() : count() + " VMs";
+    }
+
+    String vmsAre(String state) {
+        return vmOrCount() + (count() == 1 ? " is " : " are ") + state;
+    }
+
+    /** Returns the end of a title that asks an administrator to decide; empty if no VM waits for that. */
+    String decision() {
+        long vms = undecidedVms();
+        String forWhom = lead.kind() == FaultKind.NODE_DOWN ? " for " + Summaries.count(vms, "VM") : "";
+        return vms == 0 ? "" : ": a decision is needed" + forWhom;
+    }
+
+    /** Returns the title for a kind that has its figures only in its text. */
+    String firstClause() {
+        return lead.clauses().getFirst();
     }
 }

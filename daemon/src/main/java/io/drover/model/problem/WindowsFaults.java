@@ -4,11 +4,13 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Printable;
+import io.drover.model.text.ShellWords;
 import io.drover.model.text.Summaries;
 import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
+import io.drover.model.windows.WindowsNotes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -84,7 +86,8 @@ public final class WindowsFaults {
     public static Fault withoutCoordinator(Fault known, List<NodeId> out) {
         String text = "there is no coordinator while " + Summaries.names(out) + (out.size() == 1 ? " is" : " are")
                 + " away: Windows still fails its roles over, but Drover can start no failover, drain or update";
-        return Fault.of(FaultKind.NO_COORDINATOR, known.subject(), text)
+        return FaultKind.NO_COORDINATOR
+                .about(known.subject(), text)
                 .because(Cause.NO_ZOOKEEPER)
                 .affecting(out, List.of());
     }
@@ -109,7 +112,8 @@ public final class WindowsFaults {
     }
 
     static Fault fault(WindowsCluster cluster, String part, Cause cause, String text) {
-        return Fault.of(FaultKind.WINDOWS_CLUSTER_DEGRADED, PartLabels.subject(part, cluster), Printable.line(text))
+        return FaultKind.WINDOWS_CLUSTER_DEGRADED
+                .about(PartLabels.subject(part, cluster), Printable.line(text))
                 .because(cause);
     }
 
@@ -128,15 +132,35 @@ public final class WindowsFaults {
 
     /** Returns the fault of a host on which the Windows cluster has stopped, while no role runs anywhere. */
     public static Fault stopped(NodeId host, String trouble, List<VmId> roles) {
-        return Fault.of(
-                        FaultKind.WINDOWS_CLUSTER,
+        return FaultKind.WINDOWS_CLUSTER
+                .about(
                         host.value(),
-                        "the Windows cluster has stopped on " + host
-                                + ", and all roles are off; it may have lost its quorum: " + trouble)
+                        "has stopped on " + host + ", and all roles are off; it may have lost its quorum: " + trouble)
                 .because(Cause.WINDOWS_STOPPED)
                 .affecting(List.of(), roles)
                 .withToDo(Remedy.of(
                         "start the nodes that are down, or repair the witness; if neither is possible, run on " + host
                                 + ": Start-ClusterNode -ForceQuorum"));
+    }
+
+    public static Fault windowsClusterSilent(NodeId node, String trouble) {
+        return windowsCluster(node, "does not answer: " + trouble);
+    }
+
+    public static Fault windowsNodePaused(NodeId node, String cmdlet) {
+        return windowsCluster(node, "has not resumed it; run: " + cmdlet);
+    }
+
+    /** Returns the problem that a role does not run again, which Drover has stopped for a drain of the node. */
+    public static Fault roleNotBack(NodeId node, WindowsNotes.NotedRole role, String why) {
+        return windowsCluster(
+                        node,
+                        "has not started " + role.vm() + ", which Drover stopped for a drain (" + why
+                                + "); run: Start-ClusterGroup " + ShellWords.powerShell(role.group()))
+                .affecting(List.of(node), List.of(role.vm()));
+    }
+
+    private static Fault windowsCluster(NodeId node, String what) {
+        return FaultKind.WINDOWS_CLUSTER.about(node, "of node " + node + " " + what);
     }
 }

@@ -6,7 +6,8 @@
  * <ul>
  *   <li>What keeps a VM from moving? {@link Obstacles}.
  *   <li>Which problems have one cause? {@link FaultGroup}.
- *   <li>How is a problem worded? {@link FaultCatalog}.
+ *   <li>How severe is a problem, and how is it worded? {@link FaultKind} declares each kind.
+ *   <li>What can an operator do about it? {@link FaultRemedy}.
  * </ul>
  */
 @NullMarked

@@ -45,4 +45,14 @@ public final class Summaries {
         int clause = text.lastIndexOf("; ", limit);
         return text.substring(0, clause > limit / 2 ? clause : limit) + " ...";
     }
+
+    /** Returns a space and the reason in brackets; empty if there is no reason. */
+    public static String bracketed(String reason) {
+        return reason.isEmpty() ? "" : " (" + reason + ")";
+    }
+
+    /** Returns a colon and the message; empty if there is no message. */
+    public static String explained(String message) {
+        return message.isEmpty() ? "" : ": " + message;
+    }
 }

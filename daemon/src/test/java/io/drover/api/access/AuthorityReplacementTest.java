@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.model.NodeId;
+import io.drover.model.problem.FailedHost;
 import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
+import io.drover.model.problem.NodeFaults;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.AdvanceAuthorityRequest;
@@ -294,9 +295,11 @@ class AuthorityReplacementTest {
         GetStatusResponse.Builder shown = GetStatusResponse.newBuilder();
         FaultMessages.setProblems(
                 shown,
-                List.of(FaultCatalog.ofNode(FaultKind.NODE_DOWN, node, io.drover.model.node.NodeState.DOWN, "")
+                List.of(NodeFaults.ofNode(FaultKind.NODE_DOWN, node, io.drover.model.node.NodeState.DOWN, "")
                         .withRemedy(FaultRemedy.START_HOST)));
-        FaultMessages.setNews(shown, List.of(FaultCatalog.failover(node, true, now, FailoverOutcome.NONE)));
+        FaultMessages.setNews(
+                shown,
+                List.of(NodeFaults.failover(node, FailedHost.DOWN, now, FailoverOutcome.NONE, FailoverOutcome.NONE)));
         TlsKeys keys = host(1).certificates.keys();
         MissedReplacements.correct(shown, each -> keys.ledger().hasMissedReplacement(each.value(), keys.trusted()));
         return FaultMessages.all(shown).stream().map(Fault::remedy).toList();

@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.NodeFaults;
+import io.drover.model.problem.VmFaults;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
@@ -53,8 +54,8 @@ class SelectionTest {
     void whatKeepsTheVmsOfADeadHostDownIsToldOnceAndNotFoldedAway() {
         GetStatusResponse.Builder status = cluster(2, 1);
         NodeId dead = new NodeId("hv1");
-        Fault host = FaultCatalog.ofNode(FaultKind.NODE_DOWN, dead, io.drover.model.node.NodeState.DOWN, "");
-        Fault vm = FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("vm1-0"), io.drover.model.vm.VmState.OFF, "it waits")
+        Fault host = NodeFaults.ofNode(FaultKind.NODE_DOWN, dead, io.drover.model.node.NodeState.DOWN, "");
+        Fault vm = VmFaults.ofVm(FaultKind.VM_DOWN, new VmId("vm1-0"), io.drover.model.vm.VmState.OFF, "it waits")
                 .affecting(List.of(dead), List.of());
         FaultMessages.setProblems(status, List.of(host, vm));
 

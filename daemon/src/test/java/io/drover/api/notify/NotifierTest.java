@@ -9,12 +9,15 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.Reason;
 import io.drover.model.problem.Cause;
+import io.drover.model.problem.CoordinatorFaults;
+import io.drover.model.problem.FailedHost;
 import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.LegacyMessages;
+import io.drover.model.problem.NodeFaults;
 import io.drover.model.problem.UpdateFaults;
+import io.drover.model.problem.VmFaults;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.UpdateHistory;
 import io.drover.model.vm.VmState;
@@ -123,7 +126,7 @@ class NotifierTest {
                 3600,
                 List.of(
                         LegacyMessages.fault(DISARMED),
-                        FaultCatalog.alertsUndelivered("chat", new NodeId("hv1"), "busy")));
+                        FaultKind.ALERTS_UNDELIVERED.about("chat", new NodeId("hv1"), "busy")));
         assertThat(troubles()).containsExactly("hv1 busy");
         assertThat(received).containsExactly("hv2 +disarmed/");
 
@@ -330,10 +333,10 @@ class NotifierTest {
     @Test
     void aGoodUpdateIsOneMessageThatIsNoWarning() {
         RollingUpdate run = RollingUpdate.NONE.followedBy(List.of(new NodeId("hv9")));
-        last(300, List.of(FaultCatalog.vmKept(new VmId("db"), run.current()).planned(true)));
+        last(300, List.of(VmFaults.vmKept(new VmId("db"), run.current()).planned(true)));
         last(
                 600,
-                List.of(FaultCatalog.rollingUpdateEnded(
+                List.of(UpdateFaults.rollingUpdateEnded(
                         run.afterSuccess(), UpdateHistory.NONE, List.of(), Instant.EPOCH)));
 
         assertThat(messages)
@@ -358,16 +361,16 @@ class NotifierTest {
                 .followedBy(List.of(host, new NodeId("hv1")))
                 .after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, why));
         Fault failed = UpdateFaults.failed(host, why);
-        Fault down = FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("db"), VmState.FAILED, "")
+        Fault down = VmFaults.ofVm(FaultKind.VM_DOWN, new VmId("db"), VmState.FAILED, "")
                 .affecting(List.of(host), List.of());
         last(3, List.of(failed, down));
         last(
                 600,
                 List.of(
-                        FaultCatalog.rollingUpdateStopped(run, "too many hosts have failed"),
+                        UpdateFaults.rollingUpdateStopped(run, "too many hosts have failed"),
                         failed,
                         down,
-                        FaultCatalog.rollingUpdateEnded(run, UpdateHistory.NONE, List.of(), Instant.EPOCH)));
+                        UpdateFaults.rollingUpdateEnded(run, UpdateHistory.NONE, List.of(), Instant.EPOCH)));
 
         assertThat(messages).singleElement().satisfies(message -> {
             assertThat(message.title()).isEqualTo("[prod] CRITICAL: The update of hv9 has failed");
@@ -380,7 +383,7 @@ class NotifierTest {
         withoutBoard.addAll(agents.keySet());
         pass(15);
         withoutBoard.clear();
-        last(15, List.of(FaultCatalog.noCoordinator()));
+        last(15, List.of(CoordinatorFaults.noCoordinator()));
         last(60);
 
         assertThat(received).isEmpty();
@@ -420,11 +423,12 @@ class NotifierTest {
     private static Fault failover(boolean isDone) {
         List<VmId> vms = List.of(new VmId("db"));
         Map<NodeId, List<VmId>> restarted = isDone ? Map.of(new NodeId("hv2"), vms) : Map.of();
-        return FaultCatalog.failover(
+        return NodeFaults.failover(
                 new NodeId("hv9"),
-                true,
+                FailedHost.DOWN,
                 Instant.EPOCH,
-                new FailoverOutcome(new TreeMap<>(restarted), isDone ? List.of() : vms, List.of(), List.of()));
+                new FailoverOutcome(new TreeMap<>(restarted), isDone ? List.of() : vms, List.of(), List.of()),
+                FailoverOutcome.NONE);
     }
 
     private void last(int seconds, String... present) {

@@ -12,8 +12,8 @@ import io.drover.model.VmId;
 import io.drover.model.node.PowerCycle;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
+import io.drover.model.problem.CoordinatorFaults;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
@@ -115,7 +115,8 @@ class ReplicaNewsTest {
         cluster = pair.cluster;
         cluster.host(HV1).powerOff();
         NodeId self = new NodeId("hv2");
-        Fault question = FaultCatalog.withReplicasHere(FaultCatalog.cutOff(self), self, HV1, List.of(new VmId("db")));
+        Fault question =
+                CoordinatorFaults.withReplicasHere(CoordinatorFaults.cutOff(self), self, HV1, List.of(new VmId("db")));
         told.see(List.of(question), cluster.now());
         told.see(List.of(question), cluster.ticks(120).now());
         assertThat(told.texts).singleElement().asString().contains("a decision is needed");

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.model.NodeId;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.NodeFaults;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
@@ -26,7 +26,7 @@ class StatusViewTest {
                 .addNodes(NodeStatus.newBuilder().setName("hv1").setMessage(MESSAGE));
         FaultMessages.setProblems(
                 status,
-                List.of(FaultCatalog.ofNode(FaultKind.DRAIN_FAILED, new NodeId("hv1"), NodeState.PAUSED, MESSAGE)));
+                List.of(NodeFaults.ofNode(FaultKind.DRAIN_FAILED, new NodeId("hv1"), NodeState.PAUSED, MESSAGE)));
         StatusView view = new StatusView(status.build(), false);
 
         assertThat(String.join("\n", view.lines())).containsOnlyOnce(MESSAGE);
@@ -39,8 +39,7 @@ class StatusViewTest {
         List<Fault> problems = new ArrayList<>();
         for (String node : List.of("hv1", "hv2", "hv3", "hv4")) {
             status.addNodes(NodeStatus.newBuilder().setName(node).setMessage(node + " is silent"));
-            problems.add(
-                    FaultCatalog.ofNode(FaultKind.NODE_DOWN, new NodeId(node), NodeState.DOWN, node + " is silent"));
+            problems.add(NodeFaults.ofNode(FaultKind.NODE_DOWN, new NodeId(node), NodeState.DOWN, node + " is silent"));
         }
         problems.add(Fault.of(FaultKind.QUORUM_FORCED, "", "the quorum is forced to continue"));
         FaultMessages.setProblems(status, problems);
@@ -81,7 +80,7 @@ class StatusViewTest {
         FaultMessages.setProblems(
                 status,
                 status.getNodesList().stream()
-                        .map(node -> FaultCatalog.ofNode(
+                        .map(node -> NodeFaults.ofNode(
                                 FaultKind.DRAIN_FAILED, new NodeId(node.getName()), NodeState.PAUSED, MESSAGE))
                         .toList());
 

@@ -71,13 +71,16 @@ class PlacementTest {
                 "a 64 60 0 WARNING; b 64 10           | '' | ''  | ''  | ''  | b | better health before more memory",
                 "a 64 60 0 WARNING; b 64 3            | '' | ''  | ''  | ''  | a | a warning rather than nothing",
                 "a 64 60; b 64 10; c 64 20            | '' | b+c | ''  | ''  | b | the first preferred owner",
-                "a 64 60; b 64 3; c 64 20             | '' | b+c | ''  | ''  | c | the next preferred owner if the first is full",
-                "a 64 60; b 64 10 0 WARNING           | '' | b   | ''  | ''  | a | better health before a preferred owner",
+                "a 64 60; b 64 3; c 64 20             | '' | b+c | ''  | ''  | c | the next preferred owner if the"
+                        + " first is full",
+                "a 64 60; b 64 10 0 WARNING           | '' | b   | ''  | ''  | a | better health before a preferred"
+                        + " owner",
                 "a 64 60; b 64 10                     | '' | ''  | b   | ''  | b | only a possible owner",
                 "a 64 60; b 64 10 0 HEALTHY lan+dmz   | lan+dmz | '' | '' | '' | b | all its networks",
                 "a 64 60; b 64 10                     | '' | ''  | ''  | a   | b | not one that is barred",
                 "a 64 60 0 HEALTHY lan paused; b 64 10| '' | ''  | ''  | ''  | b | not one that is closed",
-                "a 64 4; b 64 3                       | '' | ''  | ''  | ''  | a | a host that it fills to the last byte",
+                "a 64 4; b 64 3                       | '' | ''  | ''  | ''  | a | a host that it fills to the last"
+                        + " byte",
             })
     void theBestOpenHostIsChosen(
             String hosts, String networks, String preferred, String possible, String barred, String best, String why) {
@@ -116,8 +119,8 @@ class PlacementTest {
     void nowhereSaysOfEachHostWhyNot() {
         Choice choice = Placement.choose(
                 vm(4, "dmz", "", "a+b+c+d"),
-                hosts(
-                        "a 64 60 0 HEALTHY dmz paused; b 64 60 0 HEALTHY dmz; c 64 60; d 64 3 0 HEALTHY dmz; e 64 60 0 HEALTHY dmz"),
+                hosts("a 64 60 0 HEALTHY dmz paused; b 64 60 0 HEALTHY dmz; c 64 60; d 64 3 0 HEALTHY dmz; e 64 60 0"
+                        + " HEALTHY dmz"),
                 Set.of(new NodeId("b")),
                 Optional.empty());
 

@@ -14,24 +14,24 @@ class FaultGroupTest {
     private static final NodeId HV2 = new NodeId("hv2");
 
     private static Fault unseen(String vm) {
-        return FaultCatalog.ofVm(FaultKind.VM_UNMONITORED, new VmId(vm), VmState.UNMONITORED, "")
+        return VmFaults.ofVm(FaultKind.VM_UNMONITORED, new VmId(vm), VmState.UNMONITORED, "")
                 .affecting(List.of(HV2), List.of());
     }
 
     @Test
     void aDeadHostIsOneCauseAndVmsWithOneComplaintAreAnother() {
         List<FaultGroup> groups = FaultGroup.of(List.of(
-                FaultCatalog.vmUnsafe(new VmId("a"), "no room"),
-                FaultCatalog.weakQuorum(0, List.of(HV2), "2 of 3 voters answer"),
-                FaultCatalog.ofNode(FaultKind.NODE_DOWN, HV2, NodeState.ISOLATED, ""),
+                VmFaults.vmUnsafe(new VmId("a"), "no room"),
+                NodeFaults.weakQuorum(0, List.of(HV2), "2 of 3 voters answer"),
+                NodeFaults.ofNode(FaultKind.NODE_DOWN, HV2, NodeState.ISOLATED, ""),
                 unseen("web1"),
                 unseen("web2"),
-                FaultCatalog.vmUnsafe(new VmId("b"), "no room")));
+                VmFaults.vmUnsafe(new VmId("b"), "no room")));
 
         assertThat(groups)
-                .map(FaultTitles::of)
+                .map(FaultGroup::title)
                 .containsExactly("hv2 is unresponsive", "2 VMs would not be able to fail over");
-        assertThat(FaultTitles.effects(groups.get(0)))
+        assertThat(groups.get(0).effects())
                 .containsExactly("One more failure would cost Drover its quorum", "2 VMs are unmonitored");
         assertThat(groups).map(FaultGroup::vms).containsExactly(List.of("web1", "web2"), List.of("a", "b"));
     }
@@ -39,20 +39,20 @@ class FaultGroupTest {
     @Test
     void aVmThatWaitsSinceItsHostDiedBelongsToThatHost() {
         List<FaultGroup> groups = FaultGroup.of(List.of(
-                FaultCatalog.ofNode(FaultKind.NODE_DOWN, HV2, NodeState.DOWN, "")
+                NodeFaults.ofNode(FaultKind.NODE_DOWN, HV2, NodeState.DOWN, "")
                         .because(Cause.HOST_DOWN)
                         .affecting(List.of(), List.of(new VmId("orphan"))),
-                FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("orphan"), VmState.OFF, ""),
-                FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("other"), VmState.FAILED, "")));
+                VmFaults.ofVm(FaultKind.VM_DOWN, new VmId("orphan"), VmState.OFF, ""),
+                VmFaults.ofVm(FaultKind.VM_DOWN, new VmId("other"), VmState.FAILED, "")));
 
-        assertThat(groups).map(FaultTitles::of).containsExactly("hv2 is down", "other is down");
+        assertThat(groups).map(FaultGroup::title).containsExactly("hv2 is down", "other is down");
     }
 
     @Test
     void aPausedCriticalVmIsNotCalledHung() {
-        Fault stalled = FaultCatalog.vmStalled(new VmId("db"), "");
+        Fault stalled = VmFaults.vmStalled(new VmId("db"), "");
 
-        assertThat(FaultGroup.of(List.of(stalled))).map(FaultTitles::of).containsExactly("db is Paused-Critical");
+        assertThat(FaultGroup.of(List.of(stalled))).map(FaultGroup::title).containsExactly("db is Paused-Critical");
         assertThat(RemedyText.of(stalled.toDo())).contains("storage").doesNotContain("console");
     }
 }

@@ -6,8 +6,8 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.LegacyMessages;
+import io.drover.model.problem.NodeFaults;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.StatusProblem;
 import java.util.List;
@@ -31,8 +31,7 @@ class FaultMessagesTest {
 
     @Test
     void aFaultArrivesWhole() {
-        Fault fault = FaultCatalog.storageLost(
-                        "/vms", List.of(new NodeId("hv1")), List.of(new VmId("SQL Server")), true)
+        Fault fault = NodeFaults.storageLost("/vms", List.of(new NodeId("hv1")), List.of(new VmId("SQL Server")), true)
                 .because(Cause.FAILING_PROBE);
         GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
         FaultMessages.setProblems(status, List.of(fault));

@@ -8,9 +8,10 @@ import io.drover.engine.coordinator.view.Probers;
 import io.drover.model.NodeId;
 import io.drover.model.node.HostEndpoint;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.ProbeTrial;
+import io.drover.model.text.Summaries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,7 +64,7 @@ public final class BlockedProbes {
                     && !view.settings().failover().strictFencing()
                     && view.vms().on(node.id()).stream()
                             .anyMatch(vm -> vm.spec().isProtected())) {
-                problems.add(FaultCatalog.probesBlocked(node.id(), addresses));
+                problems.add(FaultKind.PROBES_BLOCKED.about(node.id(), Summaries.names(addresses)));
             }
         }
         return problems;

@@ -7,10 +7,11 @@ import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.RecordedFailover;
-import io.drover.model.problem.ReplicaFaults;
+import io.drover.model.problem.UpdateFaults;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.text.DurationText;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
@@ -102,7 +103,8 @@ public record Diagnosis(
                     .map(fault -> VmProblems.withToDo(fault, remedy))
                     .ifPresent(problems::add);
             OldCopies.savedAfter(view.now().minus(RECENT), vm, view)
-                    .ifPresent(host -> news.add(ReplicaFaults.oldCopySaved(vm.id(), host)));
+                    .ifPresent(host -> news.add(
+                            FaultKind.OLD_COPY_SAVED.about(vm.id(), host).affecting(List.of(host), List.of())));
             if (condition.state() == VmState.RUNNING && news.size() < CRASHES_MAX) {
                 recentCrash(vm, view.now()).ifPresent(news::add);
             }
@@ -140,14 +142,16 @@ public record Diagnosis(
         return vm.failures().stream()
                 .reduce((earlier, later) -> later)
                 .filter(failure -> !failure.isFailover() && failure.at().isAfter(now.minus(RECENT)))
-                .map(last -> FaultCatalog.vmRestarted(vm.id(), last, RECENT));
+                .map(last -> FaultKind.VM_RESTARTED
+                        .about(vm.id(), DurationText.format(RECENT), last.node(), last.reason())
+                        .affecting(List.of(last.node()), List.of()));
     }
 
     private static Optional<Fault> recentEnd(RollingUpdate run, ClusterView view) {
         boolean isOver = run.runner().isEmpty() && !run.isPaused();
         return run.changedAt()
                 .filter(at -> isOver && at.isAfter(view.now().minus(RECENT)))
-                .map(at -> FaultCatalog.rollingUpdateEnded(
+                .map(at -> UpdateFaults.rollingUpdateEnded(
                         run, view.settings().updateHistory(), WindowsClusters.withoutAgent(view), at));
     }
 }

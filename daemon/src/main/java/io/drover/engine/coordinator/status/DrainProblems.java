@@ -5,9 +5,10 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
+import io.drover.model.problem.Obstacles;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
@@ -68,7 +69,14 @@ final class DrainProblems {
                         staying.stream().filter(vm -> isDefect(vm) && !isToldAsUnsafe(vm, validation)))
                 .toList();
         if (!defects.isEmpty()) {
-            problems.add(FaultCatalog.undrainable(host.id(), defects));
+            problems.add(FaultKind.NODE_UNDRAINABLE
+                    .about(host.id(), Obstacles.vmsStay(host.id(), defects).why())
+                    .affecting(
+                            List.of(),
+                            defects.stream()
+                                    .flatMap(defect -> defect.vm().stream())
+                                    .toList())
+                    .withToDo(defects.getFirst().remedy()));
         } else if (view.nodes().size() > 1 && staying.stream().anyMatch(vm -> !isToldAsUnsafe(vm, validation))) {
             advised.add(host.id());
         }

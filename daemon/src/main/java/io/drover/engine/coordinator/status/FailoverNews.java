@@ -12,7 +12,7 @@ import io.drover.model.problem.Cause;
 import io.drover.model.problem.FailedHost;
 import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.NodeFaults;
 import io.drover.model.problem.RecordedFailover;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.vm.DesiredState;
@@ -135,7 +135,7 @@ final class FailoverNews {
         }
         FailedHost ifUp = ofRoles.map(loss -> standing(node, loss, view))
                 .orElse(losses.isEmpty() ? FailedHost.REPLACED_BY_REPLICAS : FailedHost.BACK);
-        Fault news = FaultCatalog.failover(
+        Fault news = NodeFaults.failover(
                 host.id(),
                 isDown ? FailedHost.DOWN : ifUp,
                 TimeOrder.later(

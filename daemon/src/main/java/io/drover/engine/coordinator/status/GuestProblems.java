@@ -4,7 +4,9 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.VmFaults;
+import io.drover.model.text.Summaries;
 import io.drover.model.vm.Vitals;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,15 +33,19 @@ final class GuestProblems {
                 .filter(guest ->
                         guest.vitals().isAiling() && view.vm(guest.vm()).isEmpty() && !view.isUnreadable(guest.vm()))
                 .map(guest -> guest.vitals() == Vitals.STALLED
-                        ? FaultCatalog.vmStalled(guest.vm(), guest.message())
-                        : FaultCatalog.vmSilent(guest.vm(), guest.message()))
+                        ? VmFaults.vmStalled(guest.vm(), guest.message())
+                        : VmFaults.vmSilent(guest.vm(), guest.message()))
                 .map(fault -> fault.affecting(List.of(node.id()), List.of()));
     }
 
     private static Stream<Fault> ofVolumes(NodeView node) {
         return node.abilities().failover().storage().volumes().stream()
                 .filter(volume -> volume.space().isNearlyFull())
-                .map(volume -> FaultCatalog.localVolumeFull(
-                        node.id(), volume.name(), volume.space().left(), volume.vms()));
+                .map(volume -> FaultKind.LOCAL_VOLUME_FULL
+                        .about(
+                                volume.name() + " of " + node.id(),
+                                volume.space().left(),
+                                Summaries.names(volume.vms()))
+                        .affecting(List.of(node.id()), List.of()));
     }
 }

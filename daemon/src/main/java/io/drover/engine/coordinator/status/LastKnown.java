@@ -11,8 +11,8 @@ import io.drover.model.node.FencingState;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.VoterSet;
+import io.drover.model.problem.CoordinatorFaults;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.settings.ClusterSettings;
@@ -65,17 +65,17 @@ public record LastKnown(ClusterView records, Optional<Instant> at) {
     /** Returns why there is no coordinator, given when ZooKeeper last answered. Outdated records show no cause. */
     public Fault whyNoCoordinator(NodeId self, Optional<String> hypervisorFailure, Instant answer, Instant now) {
         if (!now.minus(OVERDUE).isBefore(answer)) {
-            return FaultCatalog.recordsUnread("no answer within " + OVERDUE.toSeconds() + " s");
+            return CoordinatorFaults.recordsUnread("no answer within " + OVERDUE.toSeconds() + " s");
         }
         long connected = records.voters().members().stream()
                 .filter(voter -> records.node(voter).flatMap(NodeView::live).isPresent())
                 .count();
         return hypervisorFailure
-                .map(failure -> FaultCatalog.waitsForHypervisor(self, failure))
+                .map(failure -> CoordinatorFaults.waitsForHypervisor(self, failure))
                 .orElseGet(
                         () -> !isCurrent(now) || connected >= records.voters().majority()
-                                ? FaultCatalog.election()
-                                : FaultCatalog.noCoordinator());
+                                ? CoordinatorFaults.election()
+                                : CoordinatorFaults.noCoordinator());
     }
 
     /** Returns the view of a coordinator on this node that hears nobody else. */

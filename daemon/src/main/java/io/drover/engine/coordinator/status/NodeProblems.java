@@ -14,9 +14,10 @@ import io.drover.model.node.NodeState;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
+import io.drover.model.problem.NodeFaults;
+import io.drover.model.text.Summaries;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -70,7 +71,11 @@ final class NodeProblems {
                 && view.vms().on(node.id()).stream()
                         .allMatch(vm -> vm.isParked() || vm.spec().isRole())
                 && !hasTakenRoleDown(node, view);
-        return isAway ? Optional.of(FaultCatalog.nodeAway(node, isDrained)) : Optional.empty();
+        return isAway
+                ? Optional.of(FaultKind.NODE_AWAY
+                        .about(node.id(), isDrained ? " after its drain" : "", Summaries.bracketed(node.reason()))
+                        .because(Cause.REQUESTED))
+                : Optional.empty();
     }
 
     /** Returns whether a role that ran on a node went down with it, and is still down. A drain may leave a pinned role running. */
@@ -92,7 +97,7 @@ final class NodeProblems {
             case QUARANTINED -> FaultKind.NODE_QUARANTINED;
             case UP, PAUSED, JOINING -> hasFailedDrain ? FaultKind.DRAIN_FAILED : FaultKind.NODE_UNHEALTHY;
         };
-        Fault fault = FaultCatalog.ofNode(kind, node.id(), state, NodeMessages.of(node, state, view))
+        Fault fault = NodeFaults.ofNode(kind, node.id(), state, NodeMessages.of(node, state, view))
                 .because(cause);
         if (cause == Cause.HOST_MAY_BE_RUNNING) {
             return Optional.of(fault.withRemedy(FaultRemedy.RESTART_AGENT));

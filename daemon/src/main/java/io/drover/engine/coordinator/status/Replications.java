@@ -16,7 +16,8 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.VmFaults;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
@@ -121,15 +122,19 @@ public final class Replications {
     Optional<Fault> problem(VmRecord vm, List<Finding> findings) {
         for (Finding finding : findings) {
             if (finding.kind().health() == ReplicationHealth.FAILING) {
-                return Optional.of(FaultCatalog.replicationFailing(vm.id(), finding.text(), finding.remedy())
+                return Optional.of(FaultKind.REPLICATION_FAILING
+                        .about(vm.id(), finding.text())
+                        .withToDo(finding.remedy())
                         .affecting(silentHostsOfCopies(vm.id()), List.of()));
             } else if (finding.kind() == ReplicationFindingKind.UNREADABLE) {
-                return Optional.of(FaultCatalog.replicationUnknown(vm.id(), finding.text(), finding.remedy()));
+                return Optional.of(FaultKind.REPLICATION_UNKNOWN
+                        .about(vm.id(), finding.text())
+                        .withToDo(finding.remedy()));
             } else if (finding.kind() == ReplicationFindingKind.TEST_FAILOVER) {
-                return Optional.of(FaultCatalog.replicaRefuses(vm.id(), finding.text(), finding.remedy()));
+                return Optional.of(VmFaults.replicaRefuses(vm.id(), finding.text(), finding.remedy()));
             }
         }
-        return Replicas.failedTest(view, vm).map(test -> FaultCatalog.replicaTestFailed(vm.id(), test));
+        return Replicas.failedTest(view, vm).map(test -> VmFaults.replicaTestFailed(vm.id(), test));
     }
 
     /** While the host of the other copy is down, nothing can be replicated or reversed. */

@@ -15,9 +15,10 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
+import io.drover.model.problem.NodeFaults;
+import io.drover.model.problem.VmFaults;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.report.CopyReport;
 import io.drover.model.report.GuestReport;
@@ -65,7 +66,7 @@ final class VmProblems {
         if (BETWEEN_RUNS.contains(condition.state()) && PlannedOutages.isInPlannedFailover(vm, view)) {
             return PlannedOutages.plannedFailoverBegin(vm, view)
                     .filter(begun -> begun.plus(LONG_START).isBefore(view.now()))
-                    .map(begun -> FaultCatalog.vmInPlannedFailover(vm));
+                    .map(begun -> VmFaults.vmInPlannedFailover(vm));
         }
         return ofRecord(vm, condition, view)
                 .or(() -> ofGuest(vm, condition, since, view))
@@ -85,7 +86,7 @@ final class VmProblems {
     /** Returns the problem of a VM with a conflicting copy, or with a rejected one that is running. */
     static Optional<Fault> ofCopies(VmRecord vm, ClusterView view) {
         if (hasConflict(vm)) {
-            return Optional.of(FaultCatalog.conflictingCopy(vm));
+            return Optional.of(VmFaults.conflictingCopy(vm));
         }
         List<NodeId> running = vm.otherCopies().stream()
                 .filter(OtherCopy::isRejected)
@@ -94,7 +95,7 @@ final class VmProblems {
                         .filter(CopyReport::isRunning)
                         .isPresent())
                 .toList();
-        return running.isEmpty() ? Optional.empty() : Optional.of(FaultCatalog.rejectedCopyRuns(vm, running));
+        return running.isEmpty() ? Optional.empty() : Optional.of(VmFaults.rejectedCopyRuns(vm, running));
     }
 
     private static boolean hasConflict(VmRecord vm) {
@@ -118,7 +119,7 @@ final class VmProblems {
         }
         Optional<NodeId> host = waits || state == VmState.SAVED ? ShutdownRules.keptFor(view, vm) : Optional.empty();
         if (host.isPresent()) {
-            return Optional.of(FaultCatalog.vmKept(vm.id(), host.get()));
+            return Optional.of(VmFaults.vmKept(vm.id(), host.get()));
         } else if (state == VmState.FAILED || waits) {
             return Optional.of(fault(FaultKind.VM_DOWN, vm, condition));
         } else if (state == VmState.UNMONITORED && condition.cause() != Cause.WHEREABOUTS_UNKNOWN) {
@@ -142,7 +143,7 @@ final class VmProblems {
         boolean lacksProtectionLevel = vm.spec().protectionLevel() == ProtectionLevel.PROTECTED
                 && !vm.spec().isProtected();
         return lacksProtectionLevel && vm.desired() == DesiredState.RUNNING
-                ? Optional.of(FaultCatalog.vmUnprotected(vm.spec()))
+                ? Optional.of(VmFaults.vmUnprotected(vm.spec()))
                 : Optional.empty();
     }
 
@@ -160,28 +161,27 @@ final class VmProblems {
         if (!(vm.phase() instanceof Phase.Placed placed)) {
             boolean isUnclaimed = vm.phase() instanceof Phase.Assigned && condition.state() == VmState.STARTING;
             return isUnclaimed && lasts
-                    ? Optional.of(FaultCatalog.vmStuckInStart(vm.id(), condition.message()))
+                    ? Optional.of(VmFaults.vmStuckInStart(vm.id(), condition.message()))
                     : Optional.empty();
         }
         Vitals vitals = Reports.guest(view, vm.id(), placed.owner())
                 .map(GuestReport::vitals)
                 .orElse(Vitals.UNKNOWN);
         if (vitals == Vitals.SILENT || vitals == Vitals.DOUBTFUL) {
-            return Optional.of(FaultCatalog.vmSilent(vm.spec(), condition.message(), GuestResets.hindrance(view, vm)));
+            return Optional.of(VmFaults.vmSilent(vm.spec(), condition.message(), GuestResets.hindrance(view, vm)));
         }
         HostAbilities host = view.node(placed.owner()).map(NodeView::abilities).orElse(HostAbilities.UNKNOWN);
         boolean isTold = host.lostShare(vm.spec()).isPresent();
         if (vitals == Vitals.STALLED) {
-            return isTold ? Optional.empty() : Optional.of(FaultCatalog.vmStalled(vm.id(), condition.message()));
+            return isTold ? Optional.empty() : Optional.of(VmFaults.vmStalled(vm.id(), condition.message()));
         }
         Optional<String> lostDisk = isTold ? Optional.empty() : host.lostStorage(vm.spec());
         if (lostDisk.isPresent()) {
-            return Optional.of(
-                    FaultCatalog.storageLost(lostDisk.get(), List.of(placed.owner()), List.of(vm.id()), true));
+            return Optional.of(NodeFaults.storageLost(lostDisk.get(), List.of(placed.owner()), List.of(vm.id()), true));
         }
         VmState state = condition.state();
         if (state == VmState.STARTING && lasts) {
-            return Optional.of(FaultCatalog.vmStuckInStart(vm.id(), condition.message()));
+            return Optional.of(VmFaults.vmStuckInStart(vm.id(), condition.message()));
         }
         boolean standsStill = (state == VmState.PAUSED || state == VmState.SAVED)
                 && vm.stopRequest().isEmpty();
@@ -195,18 +195,18 @@ final class VmProblems {
         // A guest that is paused for its switch-over has a copy in progress.
         if (guest.state() == GuestState.PAUSED && guest.move().isEmpty()) {
             return Optional.of(
-                    FaultCatalog.ofVm(FaultKind.VM_PAUSED, vm.id(), VmState.PAUSED, "its migration was interrupted"));
+                    VmFaults.ofVm(FaultKind.VM_PAUSED, vm.id(), VmState.PAUSED, "its migration was interrupted"));
         }
         return switch (guest.vitals()) {
             case SILENT, DOUBTFUL ->
-                Optional.of(FaultCatalog.vmSilent(vm.spec(), guest.message(), Optional.of("it is migrating")));
-            case STALLED -> Optional.of(FaultCatalog.vmStalled(vm.id(), guest.message()));
+                Optional.of(VmFaults.vmSilent(vm.spec(), guest.message(), Optional.of("it is migrating")));
+            case STALLED -> Optional.of(VmFaults.vmStalled(vm.id(), guest.message()));
             case UNKNOWN, BEATING -> Optional.empty();
         };
     }
 
     private static Fault fault(FaultKind kind, VmRecord vm, VmStates.Condition condition) {
-        return FaultCatalog.ofVm(kind, vm.id(), condition.state(), condition.message())
+        return VmFaults.ofVm(kind, vm.id(), condition.state(), condition.message())
                 .because(condition.cause());
     }
 
@@ -225,10 +225,10 @@ final class VmProblems {
         }
         Stream<Fault> ofFailovers = validation.failovers().entrySet().stream()
                 .filter(vm -> vm.getValue().finding() == Validation.Finding.HOSTS_LACK)
-                .map(vm -> FaultCatalog.vmUnsafe(vm.getKey(), vm.getValue().why()));
+                .map(vm -> VmFaults.vmUnsafe(vm.getKey(), vm.getValue().why()));
         Stream<Fault> ofReplicas = validation.recoveries().values().stream()
                 .filter(recovery -> isRefusedByHost(recovery, view))
-                .map(recovery -> FaultCatalog.vmUnrecoverable(
+                .map(recovery -> VmFaults.vmUnrecoverable(
                         recovery.vm().id(), recovery.obstacles().get(0).why()));
         return Stream.concat(ofFailovers, ofReplicas)
                 .sorted(Comparator.comparing(Fault::subject))
@@ -263,13 +263,16 @@ final class VmProblems {
         StaleRegistrations.sharing(node, view).forEach(vm -> reasons.put(vm.id(), whenRemoved(vm)));
         return reasons.entrySet().stream()
                 .filter(_ -> NodeStates.isHeard(node, view.now()))
-                .map(each -> FaultCatalog.staleRegistration(each.getKey(), node.id(), each.getValue()))
+                .map(each -> FaultKind.STALE_REGISTRATION
+                        .about(each.getKey() + "@" + node.id(), node.id(), each.getKey(), each.getValue())
+                        .affecting(List.of(node.id()), List.of(each.getKey())))
                 .toList();
     }
 
     private static String whenRemoved(VmRecord vm) {
         return vm.spec().isWatched()
                 ? "Drover changes nothing of a monitor-only VM, so it stays until you raise the VM's protection level"
-                : "it is removed once the VM's host has moved the configuration; if that fails, the VM's events say why";
+                : "it is removed once the VM's host has moved the configuration; if that fails, the VM's events say"
+                        + " why";
     }
 }

@@ -16,7 +16,6 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.SignalFaults;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.report.NodeReport;
@@ -165,13 +164,13 @@ public final class WindowsProblems {
             return Optional.of(WindowsFaults.stopped(
                     node.id(), cluster.trouble(), roles(view).toList()));
         } else if (!cluster.trouble().isEmpty()) {
-            return Optional.of(FaultCatalog.windowsClusterSilent(node.id(), cluster.trouble())
+            return Optional.of(WindowsFaults.windowsClusterSilent(node.id(), cluster.trouble())
                     .affecting(List.of(), idleRoles(node.id(), view)));
         }
         return windows.obeyed()
                 .filter(order ->
                         order.failback().isPresent() && !windows.refusal().isEmpty())
                 .filter(_ -> node.windowsPause().isPresent())
-                .map(order -> FaultCatalog.windowsNodePaused(node.id(), order.cmdlet(cluster.self())));
+                .map(order -> WindowsFaults.windowsNodePaused(node.id(), order.cmdlet(cluster.self())));
     }
 }

@@ -5,7 +5,7 @@
  *
  * <ul>
  *   <li>Which problems does the status list? {@link Diagnosis} finds them, and
- *       {@link io.drover.model.problem.FaultCatalog FaultCatalog} words them.
+ *       {@link io.drover.model.problem.FaultKind FaultKind} declares them.
  *   <li>What is wrong with any guest or its volume, with or without a record? {@link GuestProblems}.
  *   <li>Could a VM fail over now? {@link Validation}.
  *   <li>What does {@code drover inspect} say of hosts without agents? {@link Inspection}, by asking the same rules.

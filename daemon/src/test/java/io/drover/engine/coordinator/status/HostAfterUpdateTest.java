@@ -18,7 +18,7 @@ import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.VmFaults;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.RollingUpdate;
@@ -134,7 +134,7 @@ class HostAfterUpdateTest {
             store(UnaryOperator.identity());
         }
         VmId web = new VmId("web");
-        List<Fault> slow = List.of(FaultCatalog.vmStuckInStart(web, "").affecting(List.of(HV1), List.of()));
+        List<Fault> slow = List.of(VmFaults.vmStuckInStart(web, "").affecting(List.of(HV1), List.of()));
         assertThat(PlannedFaults.marked(slow, cluster.view())).noneMatch(Fault::isPlanned);
 
         ClusterView view = cluster.view();

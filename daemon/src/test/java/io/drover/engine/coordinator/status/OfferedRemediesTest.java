@@ -12,9 +12,9 @@ import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedies;
+import io.drover.model.problem.VmFaults;
 import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
@@ -69,7 +69,7 @@ class OfferedRemediesTest {
         ClusterModel cluster = ClusterModel.of(3).running("db", "hv1", 4).ticks(25);
         cluster.begin(new Request.StopCluster(Requests.ADMIN, Optional.empty()));
 
-        Fault offered = new Offers(cluster.view()).of(FaultCatalog.vmKept(new VmId("db"), HV1));
+        Fault offered = new Offers(cluster.view()).of(VmFaults.vmKept(new VmId("db"), HV1));
 
         assertThat(offered.toDo().actions()).containsExactly(Action.of(ActionKind.START_CLUSTER));
     }

@@ -18,12 +18,11 @@ import io.drover.model.event.Topic;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedies;
 import io.drover.model.problem.FaultRemedy;
-import io.drover.model.problem.FaultTitles;
+import io.drover.model.problem.UpdateFaults;
 import io.drover.model.report.FailoverFacts;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.Space;
@@ -88,7 +87,7 @@ class WindowsHealthTest {
         assertThat(roles()).hasSize(3);
         assertThat(VmStates.of(cluster.vm("r1"), cluster.view()).state()).isEqualTo(VmState.UNMONITORED);
         assertThat(VmStates.of(cluster.vm("r2"), cluster.view()).state()).isEqualTo(VmState.RUNNING);
-        assertThat(FaultCatalog.rollingUpdateEnded(
+        assertThat(UpdateFaults.rollingUpdateEnded(
                                 RollingUpdate.NONE,
                                 cluster.settings().updateHistory(),
                                 WindowsClusters.withoutAgent(cluster.view()),
@@ -195,8 +194,8 @@ class WindowsHealthTest {
         cluster.ticks(2);
 
         assertThat(FaultGroup.of(problems())).singleElement().satisfies(group -> {
-            assertThat(FaultTitles.of(group)).isEqualTo("The volume csv1 of WIN is inaccessible");
-            assertThat(FaultTitles.effects(group)).containsExactly("r1 is Paused-Critical");
+            assertThat(group.title()).isEqualTo("The volume csv1 of WIN is inaccessible");
+            assertThat(group.effects()).containsExactly("r1 is Paused-Critical");
         });
     }
 

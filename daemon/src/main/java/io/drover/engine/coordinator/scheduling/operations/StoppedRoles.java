@@ -19,7 +19,7 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.WindowsFaults;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.update.Immovable;
@@ -132,7 +132,7 @@ public final class StoppedRoles {
                 .filter(role -> role.stage() == Stage.STARTING
                         ? !view.now().isBefore(role.since().plus(START_MAX))
                         : role.stage() == Stage.OFF && isLost)
-                .map(role -> FaultCatalog.roleNotBack(host.id(), role.role(), whyNotStarted(view, host, role)));
+                .map(role -> WindowsFaults.roleNotBack(host.id(), role.role(), whyNotStarted(view, host, role)));
     }
 
     private static String whyNotStarted(ClusterView view, NodeView host, StoppedRole role) {
