@@ -129,7 +129,7 @@ class NodeFileChecksTest {
         StoragePlan ofDisk = new StoragePlan("", new TreeMap<>(Map.of("db.raw", at(place))));
 
         for (StoragePlan plan : List.of(ofDisk, into(place))) {
-            assertThat(objections(plan, Part.TARGET)).singleElement().asString().contains(why, "ERROR");
+            assertThat(objections(plan, Part.TARGET)).singleElement().asString().contains(why, "DEFEATS");
         }
         assertThat(objections(ofDisk, Part.SOURCE))
                 .as("the target judges its own paths")
@@ -209,7 +209,7 @@ class NodeFileChecksTest {
     void aFileThatAnotherVmNamesNeitherLeavesNorIsTaken(String named) throws IOException {
         record("other", "node2", at(named));
 
-        assertThat(said("b")).contains(MoveFindings.FILE_NEEDED, "VM 'other' needs", "ERROR");
+        assertThat(said("b")).contains(MoveFindings.FILE_NEEDED, "VM 'other' needs", "DEFEATS");
     }
 
     @Test
@@ -273,7 +273,7 @@ class NodeFileChecksTest {
     void noFileMovesWhileTheRecordsCannotBeRead() throws IOException {
         records.setUnreachable(true);
 
-        assertThat(said("b")).contains(MoveFindings.NOT_KNOWN, "ERROR");
+        assertThat(said("b")).contains(MoveFindings.NOT_KNOWN, "DEFEATS");
         assertThat(objections(StoragePlan.NONE, Part.BOTH)).isEmpty();
     }
 }
