@@ -50,12 +50,6 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CommandTree {
     private CommandTree() {}
 
-    /** Returns the arguments without {@link FormerNames}. */
-    static String[] withTodaysNames(CommandLine root, String... args) {
-        List<String> words = afterOptions(root.getCommandSpec(), List.of(args));
-        return Stream.concat(Stream.of(args).limit(args.length - words.size()), FormerNames.replaced(words).stream())
-                .toArray(String[]::new);
-    }
 
     /** Builds a parser for the command that the arguments name, and no more than that needs. */
     static CommandLine of(CommandLine root, String... args) {

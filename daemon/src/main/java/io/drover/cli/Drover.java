@@ -47,12 +47,10 @@ public final class Drover {
     }
 
     /** Runs a command in the given environment and returns its exit code. */
-    public static int run(Surroundings surroundings, String... typed) {
+    public static int run(Surroundings surroundings, String... args) {
         RootCommand program = new RootCommand(surroundings);
-        Drover drover = new Drover(program, List.of(typed).contains(PluginLine.OPTION));
-        CommandLine root = new CommandLine(program);
-        String[] args = CommandTree.withTodaysNames(root, typed);
-        CommandLine commandLine = CommandTree.of(root, args);
+        Drover drover = new Drover(program, List.of(args).contains(PluginLine.OPTION));
+        CommandLine commandLine = CommandTree.of(new CommandLine(program), args);
         commandLine.setOut(
                 new PrintWriter(surroundings.out(), true, surroundings.out().charset()));
         commandLine.setErr(

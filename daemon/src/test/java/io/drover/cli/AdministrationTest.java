@@ -58,8 +58,8 @@ class AdministrationTest {
                 "node remove node3", RemoveNodeRequest.class,
                 "quorum add-voter node4", AddVoterRequest.class,
                 "quorum remove-voter node3", RemoveVoterRequest.class,
-                "arm", ArmRequest.class,
-                "disarm --reason switches", DisarmRequest.class,
+                "failover resume", ArmRequest.class,
+                "failover suspend --reason switches", DisarmRequest.class,
                 "config set migrationsPerNode=4", SetConfigRequest.class,
                 "rules remove shop", RemoveRuleRequest.class);
         commands.forEach((command, request) -> {
@@ -77,7 +77,7 @@ class AdministrationTest {
                 "node confirm-dead node3 --reason unplugged",
                 "node remove node3",
                 "quorum remove-voter node3 --force",
-                "disarm --reason switches",
+                "failover suspend --reason switches",
                 "config set migrationsPerNode=4",
                 "rules add apart separate sql1 web1",
                 "vm set web1 priority=low")) {
@@ -188,15 +188,15 @@ class AdministrationTest {
 
     @Test
     void suspendingNeedsAReasonAndMayEndByItself() {
-        assertThat(drover("disarm --for 2h").exit()).isEqualTo(2);
+        assertThat(drover("failover suspend --for 2h").exit()).isEqualTo(2);
         assertThat(contexts()).isEmpty();
-        Run.Result result = at("y").drover("disarm", "--for", "2h", "--reason", "switches");
+        Run.Result result = at("y").drover("failover", "suspend", "--for", "2h", "--reason", "switches");
         assertThat(result.exit()).isZero();
         assertThat(result.err()).contains("suspend automatic failover for 2 h: automatic fencing");
         DisarmRequest request = cluster.requests(DisarmRequest.class).get(1);
         assertThat(request.getLength().getSeconds()).isEqualTo(7200);
         assertThat(request.getContext().getReason()).isEqualTo("switches");
-        drover("disarm --reason switches");
+        drover("failover suspend --reason switches");
         assertThat(cluster.requests(DisarmRequest.class).get(2).hasLength()).isFalse();
     }
 

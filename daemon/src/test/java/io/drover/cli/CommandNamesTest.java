@@ -25,8 +25,7 @@ class CommandNamesTest {
     @ParameterizedTest
     @CsvSource({
         "host list -o json, node list -o json",
-        "-o json host list, node list -o json",
-        "vm move web --dry-run, vm migrate web --dry-run"
+        "-o json host list, node list -o json"
     })
     void anAliasDoesTheSame(String alias, String original) throws IOException {
         try (FakeCluster cluster = new FakeCluster()) {

@@ -16,31 +16,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** Commands take the glossary's words, and still take the released ones. */
+/** Commands take the glossary's words, and settings also take the names that JSON has. */
 class GlossaryNamesTest {
     @TempDir
     private Path home;
 
     @ParameterizedTest
-    @CsvSource({
-        "web-ui, page",
-        "web-ui logout bob, page logout bob",
-        "vm migrate a, -y vm move a",
-        "rolling-update start, maintenance start",
-        "failover suspend --for 1h, disarm --for 1h",
-        "failover resume, arm",
-        "host test-failover hv1 hv2, host rehearse hv1 hv2",
-        "vm add a --protection migration-only --adopt, vm add a --care moved --take-over"
-    })
-    void aReleasedNameRunsTheSameCommand(String line, String released) {
-        assertThat(command(released)).isInstanceOf(command(line).getClass());
-    }
-
-    private static Object command(String line) {
-        CommandLine root = new CommandLine(new RootCommand(Surroundings.ofProcess()));
-        String[] words = CommandTree.withTodaysNames(root, line.split(" ", -1));
-        List<CommandLine> path = CommandTree.of(root, words).parseArgs(words).asCommandLineList();
-        return path.getLast().getCommand();
+    @CsvSource({"page", "vm move a", "maintenance start", "disarm", "arm", "host rehearse a b", "vm add a --care moved"})
+    void aNameFromBeforeTheGlossaryIsAUsageError(String line) {
+        assertThat(new Run(home).drover(line.split(" ", -1)).exit()).isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ public final class FileAdministration {
         SNAPSHOT,
         /** Rolls a stopped VM's files back to the last snapshot. No host is told. */
         ROLL_BACK,
-        /** Has all hosts pass {@code host rehearse --restart-service}. */
+        /** Has all hosts pass {@code host test-failover --restart-service}. */
         REHEARSE
     }
 

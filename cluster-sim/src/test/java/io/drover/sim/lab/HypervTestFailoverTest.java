@@ -27,7 +27,7 @@ class HypervTestFailoverTest {
         killedCommand(cluster, home);
 
         cluster.control("misbehave?host=hv2&on=true&name=guest-state-keeps-path");
-        Command.Result failed = cluster.drover("host", "rehearse", "node1", "node2", "--yes");
+        Command.Result failed = cluster.drover("host", "test-failover", "node1", "node2", "--yes");
         assertThat(failed.code()).as(failed.all()).isEqualTo(1);
         assertThat(failed.out()).containsPattern("FAILED .* s  node2  takeover .*GuestStateDataRoot");
         assertThat(outcomes(cluster)).containsExactly("Never", "Failed", "Never");
@@ -38,7 +38,7 @@ class HypervTestFailoverTest {
         cluster.control("misbehave?host=hv2&on=false&name=guest-state-keeps-path");
         cluster.succeeds("node", "drain", "node1", "--wait", "--yes");
         Command.Result passed = cluster.succeeds(
-                "host", "rehearse", "node1", "node2", "--restart-service", "--watch", "2s", "--yes", "-o", "json");
+                "host", "test-failover", "node1", "node2", "--restart-service", "--watch", "2s", "--yes", "-o", "json");
         assertThat(JSON.readTree(passed.out()).findParents("verdict"))
                 .filteredOn(step -> !step.path("verdict").asText().equals("Passed"))
                 .as("only a real file server closes handles")
@@ -57,18 +57,18 @@ class HypervTestFailoverTest {
     }
 
     private static void refusals(HypervCluster cluster) {
-        assertThat(cluster.drover("host", "rehearse", "node1", "nod2").all()).contains("did you mean 'node2'");
-        assertThat(cluster.drover("host", "rehearse", "node1", "node1").all()).contains("the same node");
-        assertThat(cluster.drover("host", "rehearse", "node1", "node2", "--folder", "\\\\fs\\vms\\none")
+        assertThat(cluster.drover("host", "test-failover", "node1", "nod2").all()).contains("did you mean 'node2'");
+        assertThat(cluster.drover("host", "test-failover", "node1", "node1").all()).contains("the same node");
+        assertThat(cluster.drover("host", "test-failover", "node1", "node2", "--folder", "\\\\fs\\vms\\none")
                         .all())
                 .contains("does not find");
-        assertThat(cluster.succeeds("host", "rehearse", "node1", "node2", "--dry-run")
+        assertThat(cluster.succeeds("host", "test-failover", "node1", "node2", "--dry-run")
                         .out())
                 .contains("\\\\fs\\vms");
     }
 
     private static void killedCommand(HypervCluster cluster, Path home) {
-        Command testFailover = cluster.start("host", "rehearse", "node1", "node2", "--yes");
+        Command testFailover = cluster.start("host", "test-failover", "node1", "node2", "--yes");
         try (testFailover) {
             await("a scratch VM")
                     .atMost(Lab.LIMIT)

@@ -27,14 +27,14 @@ interface QemuAdministrationSteps extends QemuSteps {
 
     @Test
     default void aSuspensionIsShownAndEndsWhenAskedOrByItself() {
-        assertThat(done("disarm", "--reason", "switches"))
+        assertThat(done("failover", "suspend", "--reason", "switches"))
                 .contains("has suspended automatic failover: automatic fencing", "switches");
         assertThat(exits(1, "status").out())
                 .contains("Degraded, quorate, automatic failover suspended", "the cluster is disarmed (switches)");
-        assertThat(done("arm")).isEqualTo("cluster has resumed automatic failover\n");
-        assertThat(refusal(REFUSED, "arm")).contains("automatic failover is already enabled");
+        assertThat(done("failover", "resume")).isEqualTo("cluster has resumed automatic failover\n");
+        assertThat(refusal(REFUSED, "failover", "resume")).contains("automatic failover is already enabled");
 
-        done("disarm", "--for", "2s", "--reason", "a moment");
+        done("failover", "suspend", "--for", "2s", "--reason", "a moment");
         cluster().awaitHealthy();
     }
 

@@ -164,7 +164,7 @@ final class QemuCluster {
     /** Only a step that has failed leaves these behind. A command that finds nothing to do is refused. */
     private void endRollingUpdateAndSuspension() {
         if (lab.status().getHealth() != ClusterHealth.CLUSTER_HEALTH_HEALTHY) {
-            var _ = lab.drover("arm", "--yes");
+            var _ = lab.drover("failover", "resume", "--yes");
             var _ = lab.drover("rolling-update", "cancel", "--yes");
             var _ = lab.drover("rolling-update", "dismiss", "node1,node2,node3", "--yes");
         }

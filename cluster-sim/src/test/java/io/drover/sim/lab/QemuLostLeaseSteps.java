@@ -22,7 +22,7 @@ interface QemuLostLeaseSteps extends QemuSteps {
         int logged = dead.watchdogLog().length();
         done("config", "set", "lease.keepPaused=2m");
         // Otherwise the node that is back last would be fenced.
-        done("disarm", "--reason", "a test of leases");
+        done("failover", "suspend", "--reason", "a test of leases");
         // The nodes have the setting by then.
         cluster().awaitRenewals(Duration.ofSeconds(1));
 
@@ -47,7 +47,7 @@ interface QemuLostLeaseSteps extends QemuSteps {
             assertThat(watch.faults()).isEmpty();
         } finally {
             lab().reviveNodes();
-            done("arm", "--yes");
+            done("failover", "resume", "--yes");
         }
         assertThat(dead.watchdogLog().substring(logged)).contains(PAUSED_BY_WATCHDOG);
     }

@@ -122,7 +122,7 @@ class SoakLabTest {
 
     private void play(SoakStep step, String node, String vm) throws Exception {
         if (!soak.runningOn(node).contains(vm)) {
-            soak.cluster().run("vm move " + vm + " --to " + node + " --wait --yes");
+            soak.cluster().run("vm migrate " + vm + " --to " + node + " --wait --yes");
             soak.awaitHealthy();
         }
         List<String> onHost = soak.runningOn(node);

@@ -130,11 +130,11 @@ enum SoakStep {
     private static void update(SoakCluster soak, String node) throws Exception {
         HypervCluster cluster = soak.cluster();
         ProcessHandle agent = cluster.agent(node);
-        cluster.until(() -> cluster.succeeds("maintenance", "start", "--nodes", node, "--yes"));
+        cluster.until(() -> cluster.succeeds("rolling-update", "start", "--nodes", node, "--yes"));
         soak.until(() -> assertThat(agent.isAlive())
                 .as("the agent from before the reboot lives")
                 .isFalse());
-        soak.until(() -> assertThat(cluster.tryRun("maintenance status").out()).containsPattern(node + " +Done"));
+        soak.until(() -> assertThat(cluster.tryRun("rolling-update status").out()).containsPattern(node + " +Done"));
     }
 
     @Override

@@ -18,7 +18,7 @@ record WorkedHosts(Path folder) {
     List<String> run() {
         String inFolder = "cd '" + folder + "'; ";
         return List.of(
-                "maintenance",
+                "rolling-update",
                 "run",
                 "--yes",
                 "--limit",
