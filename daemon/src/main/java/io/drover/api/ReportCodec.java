@@ -170,8 +170,6 @@ public final class ReportCodec {
                 .setHighestEpoch(report.lease().highestEpoch())
                 .setRemembersOtherRecords(report.lease().remembersOtherRecords())
                 .setLaterEra(report.lease().laterEra())
-                // A coordinator of release 0.7 reads this.
-                .setQueuesStarts(true)
                 .setFeatureLevel(report.abilities().featureLevel())
                 .setKeepsSavedGuests(report.abilities().keepsSavedGuests())
                 .setTransport(report.abilities().transport())

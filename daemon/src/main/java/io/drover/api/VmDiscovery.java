@@ -110,10 +110,8 @@ final class VmDiscovery {
     /** Says why a call failed. */
     static String why(Throwable failure) {
         Status status = Status.fromThrowable(failure);
-        return switch (status.getCode()) {
-            case FAILED_PRECONDITION -> String.valueOf(status.getDescription());
-            case UNIMPLEMENTED, PERMISSION_DENIED -> "its agent is too old to list its VMs";
-            default -> "its agent does not answer";
-        };
+        return status.getCode() == Status.Code.FAILED_PRECONDITION
+                ? String.valueOf(status.getDescription())
+                : "its agent does not answer";
     }
 }

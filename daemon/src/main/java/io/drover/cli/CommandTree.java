@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,7 +48,6 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Loads commands on demand, because reading all their annotations takes longer than most of them run. */
 final class CommandTree {
     private CommandTree() {}
-
 
     /** Builds a parser for the command that the arguments name, and no more than that needs. */
     static CommandLine of(CommandLine root, String... args) {

@@ -130,7 +130,9 @@ public final class Drover {
         }
         int code = complain(
                 "drover: " + at.getCommandSpec().qualifiedName() + " failed with an internal error" + "\n  why:   " + e
-                        + "\n  to do: run the command again with DROVER_DEBUG=1, and include the output in a bug report",
+                        + "\n"
+                        + "  to do: run the command again with DROVER_DEBUG=1, and include the output in a bug"
+                        + " report",
                 ExitCode.FAILED);
         if (program.surroundings().variable("DROVER_DEBUG").isPresent()) {
             e.printStackTrace(program.surroundings().err());

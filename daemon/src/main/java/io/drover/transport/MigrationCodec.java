@@ -81,9 +81,7 @@ final class MigrationCodec {
                 response.setAccept(Accept.newBuilder()
                         .setEndpoint(accept.endpoint())
                         .setExpiry(Times.toProto(accept.expiry()))
-                        .setMemoryPromised(memory)
-                        // A source of release 0.7 reads this.
-                        .setAnswersProgress(true));
+                        .setMemoryPromised(memory));
             case MigrationAction.SendAlive _ -> response.setAlive(Alive.getDefaultInstance());
             case MigrationAction.SendReject reject -> response.setReject(reject(reject.refusal()));
             case MigrationAction.SendResumed _ -> response.setResumed(Resumed.getDefaultInstance());

@@ -142,8 +142,8 @@ class AdministrationTest {
                         .setFailover(FailoverPolicy.newBuilder().setDisarmed(true)))
                 .build());
         assertThat(drover("node fence node1 --dry-run").out())
-                .contains(
-                        "when the node is fenced (only after 'drover failover resume', because automatic failover is suspended)");
+                .contains("when the node is fenced (only after 'drover failover resume', because automatic failover is"
+                        + " suspended)");
         assertThat(drover("status").out()).contains("Degraded, quorate, automatic failover suspended\n");
     }
 

@@ -23,10 +23,7 @@ class CommandNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "host list -o json, node list -o json",
-        "-o json host list, node list -o json"
-    })
+    @CsvSource({"host list -o json, node list -o json", "-o json host list, node list -o json"})
     void anAliasDoesTheSame(String alias, String original) throws IOException {
         try (FakeCluster cluster = new FakeCluster()) {
             Run run = new Run(home).agents(cluster.address());

@@ -2,19 +2,15 @@ package io.drover.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.cli.command.RootCommand;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmSpec;
-import io.drover.shell.Surroundings;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 /** Commands take the glossary's words, and settings also take the names that JSON has. */
 class GlossaryNamesTest {
@@ -22,7 +18,8 @@ class GlossaryNamesTest {
     private Path home;
 
     @ParameterizedTest
-    @CsvSource({"page", "vm move a", "maintenance start", "disarm", "arm", "host rehearse a b", "vm add a --care moved"})
+    @CsvSource({"page", "vm move a", "maintenance start", "disarm", "arm", "host rehearse a b", "vm add a --care moved"
+    })
     void aNameFromBeforeTheGlossaryIsAUsageError(String line) {
         assertThat(new Run(home).drover(line.split(" ", -1)).exit()).isEqualTo(2);
     }

@@ -57,8 +57,10 @@ class HypervTestFailoverTest {
     }
 
     private static void refusals(HypervCluster cluster) {
-        assertThat(cluster.drover("host", "test-failover", "node1", "nod2").all()).contains("did you mean 'node2'");
-        assertThat(cluster.drover("host", "test-failover", "node1", "node1").all()).contains("the same node");
+        assertThat(cluster.drover("host", "test-failover", "node1", "nod2").all())
+                .contains("did you mean 'node2'");
+        assertThat(cluster.drover("host", "test-failover", "node1", "node1").all())
+                .contains("the same node");
         assertThat(cluster.drover("host", "test-failover", "node1", "node2", "--folder", "\\\\fs\\vms\\none")
                         .all())
                 .contains("does not find");

@@ -134,7 +134,8 @@ enum SoakStep {
         soak.until(() -> assertThat(agent.isAlive())
                 .as("the agent from before the reboot lives")
                 .isFalse());
-        soak.until(() -> assertThat(cluster.tryRun("rolling-update status").out()).containsPattern(node + " +Done"));
+        soak.until(
+                () -> assertThat(cluster.tryRun("rolling-update status").out()).containsPattern(node + " +Done"));
     }
 
     @Override

@@ -25,7 +25,8 @@ record WorkedHosts(Path folder) {
                 "5m",
                 "--command",
                 inFolder
-                        + "touch updating.$DROVER_NODE; until test -e updated.$DROVER_NODE; do sleep 0.1; done; exit 194",
+                        + "touch updating.$DROVER_NODE; until test -e updated.$DROVER_NODE; do sleep 0.1; done; exit"
+                        + " 194",
                 "--reboot-command",
                 inFolder + "touch rebooting.$DROVER_NODE");
     }

@@ -66,7 +66,7 @@ public final class StatusView {
         this.colours = colours;
     }
 
-    /** Returns whether the agent has neither a coordinator nor any records. One of release 0.7.0 gives no time. */
+    /** Returns whether the agent has neither a coordinator nor any records. */
     public static boolean knowsNothing(GetStatusResponse status) {
         return status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR
                 && !status.hasKnownAt()

@@ -43,7 +43,7 @@ public final class ReplicaCommand {
                 "Starts the Hyper-V replicas of VMs whose host has failed, in start order."
                         + " Writes that were not replicated are lost.",
                 "The cluster needs quorum, and proof that the host is off. Where they are missing, --node asks for the"
-                        + " confirmations of 'drover quorum force' and 'drover node confirm-dead', which need --reason.",
+                    + " confirmations of 'drover quorum force' and 'drover node confirm-dead', which need --reason.",
                 "Requires --yes when run without a terminal. That alone gives neither of those confirmations."
             })
     static final class FailOver extends ReplicaAction<FailOverReplicasResponse> {
@@ -134,7 +134,8 @@ public final class ReplicaCommand {
                     "1. switch every unresponsive host off, and keep it off",
                     host.isEmpty()
                             ? "2. on a remaining host: drover quorum force --reason TEXT"
-                            : "2. add --force-quorum --reason TEXT, or run on a remaining host: drover quorum force --reason TEXT",
+                            : "2. add --force-quorum --reason TEXT, or run on a remaining host: drover quorum force"
+                                    + " --reason TEXT",
                     "3. run this command again");
         }
     }
@@ -169,7 +170,7 @@ public final class ReplicaCommand {
                             .toList();
         }
 
-        /** A VM has no script while its copies conflict, its host is silent, or the coordinator is of release 0.7.0. */
+        /** A VM has no script while its copies conflict or its host is silent. */
         private static void requireAllReversed(GetStatusResponse status) {
             Set<String> doubtful =
                     Set.of(ReplicationFindingKind.NOT_REVERSED.label(), ReplicationFindingKind.UNREPORTED.label());

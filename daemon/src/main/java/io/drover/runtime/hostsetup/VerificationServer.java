@@ -137,16 +137,12 @@ public final class VerificationServer extends VerificationServiceGrpc.Verificati
     }
 
     private static HostFinding unanswered(NodeId node, Status status) {
-        HostFinding.Builder finding =
-                HostFinding.newBuilder().setCheck("answer").setHost(node.value());
-        return status.getCode() == Status.Code.UNIMPLEMENTED || status.getCode() == Status.Code.PERMISSION_DENIED
-                ? finding.setState(HostFindingState.HOST_FINDING_STATE_UNKNOWN)
-                        .setText("its agent is too old to verify it")
-                        .setRemedy("upgrade it")
-                        .build()
-                : finding.setState(HostFindingState.HOST_FINDING_STATE_BLOCKED)
-                        .setText("its agent cannot check it: " + status.getDescription())
-                        .setRemedy("drover node show " + node)
-                        .build();
+        return HostFinding.newBuilder()
+                .setCheck("answer")
+                .setHost(node.value())
+                .setState(HostFindingState.HOST_FINDING_STATE_BLOCKED)
+                .setText("its agent cannot check it: " + status.getDescription())
+                .setRemedy("drover node show " + node)
+                .build();
     }
 }
