@@ -127,7 +127,7 @@ class ArchitectureTest {
                 imports("client", "shell", "platform..", "tls", "config", "model..", "proto.."),
                 imports("hyperv..", "platform.files", "platform.remote", "hypervisor", "model..", "config", "tls"),
                 imports("hyperv.wsman", "platform.remote"),
-                imports("hyperv.setup", "config", "model.text"),
+                imports("hyperv.setup", "config", "model", "model.text"),
                 imports("node..", "coordination", "hypervisor", "engine..", "model.."),
                 imports(
                         "disk..",
