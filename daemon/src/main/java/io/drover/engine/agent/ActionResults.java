@@ -62,7 +62,7 @@ final class ActionResults {
         GuestCall call = pending.call();
         applyResult(vm, call);
         if (call.kind() == GuestCall.Kind.START) {
-            vm.cancelledShutdown.guestStarted(core.settings, core.now);
+            vm.cancelledShutdown.guestStarted(core.settings(), core.now());
         }
         if (call.kind() == GuestCall.Kind.SAVE_FOR_LEASE) {
             vm.suspension.pauseBecameSave();
@@ -74,11 +74,11 @@ final class ActionResults {
             // The next poll finds no change, so it would not end the hold.
             vm.suspension.pauseEnded();
         }
-        vm.ownership().trouble = "";
+        vm.ownership().troubleEnded();
         vm.startWait.end();
         vm.retries.callSucceeded();
         if (call.kind() == GuestCall.Kind.HAND_OVER) {
-            vm.handOver.backOff(core.now);
+            vm.handOver.backOff(core.now());
         }
         if (!call.success().isEmpty()) {
             Severity severity = call.isSelfFencing() ? Severity.WARNING : Severity.INFO;
@@ -100,7 +100,7 @@ final class ActionResults {
     /** Cancels a shutdown in progress because the VM should run again. */
     void callOff(TrackedVm vm) {
         core.tell(Severity.INFO, EventKind.VM, vm.id, "is not stopped on " + core.self + " after all");
-        vm.cancelledShutdown.begin(core.settings, core.now);
+        vm.cancelledShutdown.begin(core.settings(), core.now());
         vm.shutdown.end();
         if (vm.pending.isShuttingDown()) {
             long id = Objects.requireNonNull(vm.pending.call()).id();
@@ -111,8 +111,8 @@ final class ActionResults {
 
     void stillShuttingDown(TrackedVm vm, long id, ShutdownProgress progress) {
         if (ended(vm, id) != null) {
-            vm.shutdown.answered(progress, core.now);
-            vm.ownership().trouble = "";
+            vm.shutdown.answered(progress, core.now());
+            vm.ownership().troubleEnded();
         }
     }
 
@@ -140,11 +140,11 @@ final class ActionResults {
         if (pending.call().isRecovery()) {
             reads.read(vm);
         } else if (pending.call().kind() == GuestCall.Kind.START) {
-            vm.ownership().copy = null;
+            vm.ownership().startEnded();
         } else if (pending.call().isRetirement()) {
-            vm.retirement.tried(core.now);
+            vm.retirement.tried(core.now());
         } else if (pending.call().kind() == GuestCall.Kind.LOCATE) {
-            vm.ownership().search.ended(core.now);
+            vm.ownership().search.ended(core.now());
         }
         return pending;
     }
@@ -152,14 +152,11 @@ final class ActionResults {
     private static void applyResult(TrackedVm vm, GuestCall call) {
         call.result().ifPresent(vm.identity::becomes);
         switch (call.kind()) {
-            case START, RESTORE -> {
-                vm.hasRun = true;
-                vm.memory = vm.memory.withStartable(false);
-            }
+            case START, RESTORE -> vm.started();
             // This stop is not a VM failure, and the VM may be asked to run again.
-            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY -> vm.memory = vm.memory.withStartable(true);
+            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY -> vm.stopExcused();
             case DISCARD_SAVED_STATE -> {
-                vm.memory = vm.memory.withStartable(true);
+                vm.stopExcused();
                 vm.suspension.forgetWhoSaved();
             }
             case FORGET -> vm.identity.forget();
@@ -192,11 +189,11 @@ final class ActionResults {
             return;
         }
         if (call.isStart() && kind == FailureKind.HOST_SILENT) {
-            vm.unansweredStartUntil = core.in(Timeouts.LATE_EFFECT);
+            vm.startUnanswered(core.now());
         }
         if (call.isStart() && obstacles.waits(vm, kind, text)) {
             if (obstacles.isInVain(vm, kind)) {
-                note(vm, record -> core.duties.heldUp(record, text, core.now));
+                note(vm, record -> core.duties().heldUp(record, text, core.now()));
             }
             return;
         }
@@ -206,8 +203,8 @@ final class ActionResults {
                 || isHandOver
                 || call.kind() == GuestCall.Kind.DISCARD_SAVED_STATE
                 || kind == FailureKind.SAVED_STATE_UNUSABLE;
-        boolean isNews = !isRepeated || !vm.ownership().trouble.equals(text);
-        vm.ownership().trouble = text;
+        boolean isNews = !isRepeated || !vm.ownership().trouble().equals(text);
+        vm.ownership().ranInto(text);
         if (isNews) {
             tellFailure(vm, call, why);
         }
@@ -216,20 +213,20 @@ final class ActionResults {
             return;
         }
         if (isHandOver) {
-            vm.handOver.backOff(core.now);
+            vm.handOver.backOff(core.now());
             return;
         }
         Duration pause = call.kind() == GuestCall.Kind.TURN_OFF_COPY ? vm.retries.copyNotStopped() : BACK_OFF;
-        vm.memory = vm.memory.withNotBefore(core.in(pause));
+        vm.nextAttemptAt(core.in(pause));
         if (call.isStart()) {
-            vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
-            vm.ownership().startRetry.failed(kind, core.now);
+            vm.startMayComeLate(core.in(Timeouts.LATE_EFFECT));
+            vm.ownership().startRetry.failed(kind, core.now());
             boolean isRefused = kind == FailureKind.SAVED_STATE_UNUSABLE && call.kind() == GuestCall.Kind.RESTORE;
             note(
                     vm,
                     record -> isRefused
                             ? savedStates.refused(vm, record, text)
-                            : core.duties.failed(record, text, core.settings, core.now));
+                            : core.duties().failed(record, text, core.settings(), core.now()));
         } else if (call.kind() == GuestCall.Kind.SAVE) {
             vm.shutdown.saveFailed();
             runsOn(vm, text);
@@ -242,7 +239,7 @@ final class ActionResults {
     }
 
     private void notRetired(TrackedVm vm, GuestCall call, String why) {
-        if (vm.retirementAlarm.failed(why, call.kind() != GuestCall.Kind.RETIRE, core.now)) {
+        if (vm.retirementAlarm.failed(why, call.kind() != GuestCall.Kind.RETIRE, core.now())) {
             tellFailure(vm, call, why);
         }
     }
@@ -301,7 +298,7 @@ final class ActionResults {
         Duty.Store store = write.store();
         boolean isCounted = Actions.isCounted(write.before(), store);
         if (isCounted) {
-            vm.memory = vm.memory.withStartable(true);
+            vm.stopExcused();
         }
         if (isCounted && vm.is(GuestState.SAVED) && core.isPlacedHere(write.before())) {
             // A saved guest that is released just after its arrival would otherwise look like one that a person moved
@@ -331,6 +328,6 @@ final class ActionResults {
     }
 
     private boolean hasPassed(Instant deadline) {
-        return !core.now.isBefore(deadline);
+        return !core.now().isBefore(deadline);
     }
 }

@@ -33,27 +33,27 @@ final class Actions {
         Optional<VmRecord> record = Optional.ofNullable(vm.record()).map(SeenVm::record);
         switch (call.kind()) {
             case RESUME, RESUME_ON_REQUEST ->
-                vm.ownership().isResumedToShutDown =
-                        record.filter(Duties::isToBeShutDown).isPresent();
-            case START -> vm.ownership().crashedAt = null;
-            case TRY_DISKS -> vm.retries.triesDisks(core.now);
-            case SHUT_DOWN -> vm.shutdown.asks(record.orElseThrow(), core.isHostLeaving, core.now);
+                vm.ownership()
+                        .resumeRequested(record.filter(Duties::isToBeShutDown).isPresent());
+            case START -> vm.ownership().crashDealtWith();
+            case TRY_DISKS -> vm.retries.triesDisks(core.now());
+            case SHUT_DOWN -> vm.shutdown.asks(record.orElseThrow(), core.isHostLeaving(), core.now());
             case TURN_OFF -> {
                 if (call.grounds().equals(Optional.of(Grounds.SHUTDOWN_OVERDUE))) {
                     vm.shutdown.turnsOff();
                 }
             }
             case RESET -> vm.reset.begin();
-            case SEPARATE -> vm.ownership().separations.tried(core.now);
-            case TIDY -> vm.ownership().tidying.tried(core.now);
-            case SAVE, SAVE_FOR_LEASE -> vm.suspension.saveRequestedAt(core.now);
-            case HAND_OVER -> vm.handOver.begins(core.now);
+            case SEPARATE -> vm.ownership().separations.tried(core.now());
+            case TIDY -> vm.ownership().tidying.tried(core.now());
+            case SAVE, SAVE_FOR_LEASE -> vm.suspension.saveRequestedAt(core.now());
+            case HAND_OVER -> vm.handOver.begins(core.now());
             case COPY_DEFINITION ->
-                vm.ownership().requestedImport = call.definitionImport().orElseThrow();
+                vm.ownership().importRequested(call.definitionImport().orElseThrow());
             case LOCATE ->
                 vm.ownership().search.begins(record.orElseThrow().spec().definition());
-            case RESTORE_ACTIONS, RESTORE_DELAY, NOTE_AGAIN -> vm.lettingGo.tried(core.now);
-            case PREPARE_IMPORT -> vm.ownership().isPreparationTried = true;
+            case RESTORE_ACTIONS, RESTORE_DELAY, NOTE_AGAIN -> vm.lettingGo.tried(core.now());
+            case PREPARE_IMPORT -> vm.ownership().preparationTried();
             default -> {}
         }
         if (vm.known.isRemoved() && call.precondition().needsLease()) {
@@ -83,12 +83,12 @@ final class Actions {
      * @param what the message to report once it is stored; empty if already reported
      */
     void store(TrackedVm vm, SeenVm seen, Duty.Store store, String what) {
-        write(vm, new PendingWrite.OfDuty(core.nextId(), core.now, seen, store, what), seen, store.next());
+        write(vm, new PendingWrite.OfDuty(core.nextId(), core.now(), seen, store, what), seen, store.next());
     }
 
     /** Writes what a recovery has decided. */
     void recover(TrackedVm vm, SeenVm seen, Recovery.Write write) {
-        write(vm, new PendingWrite.OfRecovery(core.nextId(), core.now, write), seen, write.next());
+        write(vm, new PendingWrite.OfRecovery(core.nextId(), core.now(), write), seen, write.next());
     }
 
     private void write(TrackedVm vm, PendingWrite action, SeenVm seen, VmRecord next) {
@@ -96,7 +96,7 @@ final class Actions {
         // write's outcome, its next start is not a restart.
         boolean isNew = seen.record().phase() instanceof Phase.Assigned || (vm.isOff() && core.lease.wasEverMarked());
         if (isNew && core.isClaim(seen, next)) {
-            vm.memory = vm.memory.withStartable(true);
+            vm.stopExcused();
         }
         if (core.isClaim(seen, next) && Duties.isToBeShutDown(next)) {
             vm.shutdown.mayHaveAccepted();

@@ -111,8 +111,9 @@ final class ClusteredGuests {
             @Override
             public void observe(TrackedVm vm, SeenVm seen) {
                 if (isOneOfSeveral(vm, seen.record())) {
-                    vm.ownership().trouble =
-                            "several VMs have this name; remove it from the cluster, and add it by its identifier";
+                    vm.ownership()
+                            .ranInto("several VMs have this name; remove it from the cluster, and add it by its"
+                                    + " identifier");
                 }
             }
 
@@ -127,7 +128,7 @@ final class ClusteredGuests {
 
     private Optional<Duty> update(TrackedVm vm, SeenVm seen, boolean isHeld) {
         VmRecord record = seen.record();
-        if (!core.lease.mayBegin() || !core.lease.isFresh(vm.known.request()) || vm.hasSession) {
+        if (!core.lease.mayBegin() || !core.lease.isFresh(vm.known.request()) || vm.hasSession()) {
             return Optional.empty();
         }
         if (record.spec().isUnleased() && isToBeCovered(record.spec()) && core.isPlacedHere(seen)) {
@@ -171,13 +172,13 @@ final class ClusteredGuests {
 
     /** Returns whether the guest is about to get a record, so that a missing record means nothing. */
     boolean isExpected(VmId vm) {
-        return core.now.isBefore(expected.getOrDefault(vm, Instant.MIN));
+        return core.now().isBefore(expected.getOrDefault(vm, Instant.MIN));
     }
 
     /** Returns whether the guest will stay expected long enough for its record to be written safely. */
     boolean isExpectedForLong(VmId vm) {
         Instant until = expected.get(vm);
-        return until != null && core.now.plus(EXPECTED.dividedBy(2)).isBefore(until);
+        return until != null && core.now().plus(EXPECTED.dividedBy(2)).isBefore(until);
     }
 
     /** Unlists a guest whose record was not found, unless one is expected. */
@@ -188,8 +189,7 @@ final class ClusteredGuests {
         if (isExpected(vm.id)) {
             vm.known.expected();
         } else {
-            vm.wasLastHere |= isUnread && listed.contains(vm.id);
-            vm.memory = LocalGuest.UNKNOWN;
+            vm.foundUnmanaged(isUnread && listed.contains(vm.id));
             vm.suspension.unmanaged(vm.is(GuestState.PAUSED));
             unlist(vm.id);
         }

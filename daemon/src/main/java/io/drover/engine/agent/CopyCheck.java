@@ -24,7 +24,7 @@ final class CopyCheck {
                 && !mayBeOldCopy(vm, record)
                 && record.phase().nodes().contains(core.self);
         if (isSentHere || vm.is(GuestState.RUNNING)) {
-            vm.lastActiveId = core.lastId();
+            vm.wasActiveAt(core.lastId());
         }
     }
 
@@ -32,7 +32,7 @@ final class CopyCheck {
     boolean mayBeOldCopy(TrackedVm vm, VmRecord record) {
         return record.otherCopies().stream().anyMatch(copy -> !copy.isRejected())
                 && record.isReplicated()
-                && !core.lease.isFresh(vm.lastActiveId);
+                && !core.lease.isFresh(vm.lastActiveId());
     }
 
     /** Returns what a duty has to wait for, if anything. */
@@ -54,7 +54,7 @@ final class CopyCheck {
                 && !isBlocked(call, record)
                 && mustAsk(vm, record, call)
                 && vm.gate.isCleared()) {
-            vm.lastActiveId = core.lastId();
+            vm.wasActiveAt(core.lastId());
         }
     }
 
@@ -72,7 +72,7 @@ final class CopyCheck {
     }
 
     private boolean mustAsk(TrackedVm vm, VmRecord record, GuestCall call) {
-        boolean isFirstStart = call.isStart() && core.hasRegistrations && !core.lease.isFresh(vm.lastActiveId);
+        boolean isFirstStart = call.isStart() && core.hasRegistrations && !core.lease.isFresh(vm.lastActiveId());
 
         return core.lease.mayBegin()
                 && (!record.conflictingHosts().isEmpty() || mayBeOldCopy(vm, record) || isFirstStart);

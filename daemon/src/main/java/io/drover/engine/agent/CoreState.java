@@ -32,42 +32,42 @@ final class CoreState {
     final LeaseHold lease = new LeaseHold();
     final SortedMap<VmId, TrackedVm> vms = new TreeMap<>();
     /** Why the last failed poll has failed. */
-    String lookFailure = "";
+    private String lookFailure = "";
 
     /** Until when a start that an earlier incarnation of this boot has asked for may take effect. */
-    Instant inheritedStartsUntil = Instant.MIN;
+    private Instant inheritedStartsUntil = Instant.MIN;
 
-    ClusterSettings settings = ClusterSettings.UNSTORED;
-    Instant now = Instant.MIN;
-    RecordClock clock = RecordClock.SAME;
-    Duties duties;
+    private ClusterSettings settings = ClusterSettings.UNSTORED;
+    private Instant now = Instant.MIN;
+    private RecordClock clock = RecordClock.SAME;
+    private Duties duties;
 
     /** See {@link NodeEvent.ReturnedLate}. */
-    boolean hasReturnedLate;
+    private boolean hasReturnedLate;
 
     /** The last id before the latest late return; -1 if there was none. */
-    long returnedLateAt = -1;
+    private long returnedLateAt = -1;
 
-    boolean isHostLeaving;
+    private boolean isHostLeaving;
 
     /** See {@link NodeEvent.Started}. */
-    boolean isFirstOfBoot;
+    private boolean isFirstOfBoot;
 
     /** When the host has booted; {@link Instant#MIN} if its hypervisor does not say. */
-    Instant bootedAt = Instant.MIN;
+    private Instant bootedAt = Instant.MIN;
 
     /** Whether the assignments have been read. */
-    boolean isFollowing;
+    private boolean isFollowing;
 
-    /** Whether the settings have been read. Until then the feature level is unknown, and with it what a record means. */
-    boolean hasSettings;
+    /** Whether the settings have been read. Until then, {@link #settings} holds the defaults. */
+    private boolean hasSettings;
 
     /** Until this time, calls by an earlier process whose state this node has lost may still take effect. */
-    Instant forgottenCallsUntil = Instant.MIN;
+    private Instant forgottenCallsUntil = Instant.MIN;
     /** Until this time, a guest that looks off or saved may still be starting at the request of an earlier process. */
-    Instant offIsSureFrom = Instant.MIN;
+    private Instant offIsSureFrom = Instant.MIN;
     /** Id of the last answered poll; 0 if none. */
-    long lastLook;
+    private long lastLook;
 
     private final Set<TrackedVm> changed = new LinkedHashSet<>();
     private List<NodeDecision> decisions = new ArrayList<>();
@@ -132,7 +132,7 @@ final class CoreState {
                     && vm.guest() != null
                     && !vm.guest().isSending()
                     && !vm.is(Vitals.STALLED)
-                    && !vm.hasSession
+                    && !vm.hasSession()
                     && vm.pending.call() == null);
         }
     }
@@ -242,5 +242,117 @@ final class CoreState {
 
     Optional<TrackedVm> find(VmId vm) {
         return Optional.ofNullable(vms.get(vm));
+    }
+
+    void eventArrivedAt(Instant time) {
+        now = time;
+    }
+
+    void pollFailed(String why) {
+        lookFailure = why;
+    }
+
+    void pollAnswered(long id) {
+        lastLook = id;
+    }
+
+    void assignmentsRead() {
+        isFollowing = true;
+    }
+
+    void lateReturnReported(boolean isLate) {
+        hasReturnedLate = isLate;
+        if (isLate) {
+            returnedLateAt = lastId;
+        }
+        allChanged();
+    }
+
+    void hostLeavingReported(boolean isLeaving) {
+        isHostLeaving = isLeaving;
+        allChanged();
+    }
+
+    void hostBooted(Instant at) {
+        bootedAt = at;
+    }
+
+    void settingsRead(ClusterSettings read) {
+        settings = read;
+        hasSettings = true;
+        allChanged();
+    }
+
+    /** Notes how long the calls of an earlier agent on this host may still take effect. The lease must be started first. */
+    void agentStarted(NodeEvent.Started started) {
+        isFirstOfBoot = started.isFirstOfBoot();
+        boolean hasUnknownPredecessor = incarnation > 1 && lease.remembersNothing();
+        forgottenCallsUntil = hasUnknownPredecessor ? in(Timeouts.RESPONSE) : now;
+        offIsSureFrom = started.inherited().isPresent() ? in(NodeCore.START_TIME) : now;
+        inheritedStartsUntil = started.inherited().isPresent() ? in(Timeouts.LATE_EFFECT) : now;
+    }
+
+    String lookFailure() {
+        return lookFailure;
+    }
+
+    Instant inheritedStartsUntil() {
+        return inheritedStartsUntil;
+    }
+
+    ClusterSettings settings() {
+        return settings;
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    RecordClock clock() {
+        return clock;
+    }
+
+    Duties duties() {
+        return duties;
+    }
+
+    boolean hasReturnedLate() {
+        return hasReturnedLate;
+    }
+
+    long returnedLateAt() {
+        return returnedLateAt;
+    }
+
+    boolean isHostLeaving() {
+        return isHostLeaving;
+    }
+
+    boolean isFirstOfBoot() {
+        return isFirstOfBoot;
+    }
+
+    Instant bootedAt() {
+        return bootedAt;
+    }
+
+    boolean isFollowing() {
+        return isFollowing;
+    }
+
+    boolean hasSettings() {
+        return hasSettings;
+    }
+
+    Instant forgottenCallsUntil() {
+        return forgottenCallsUntil;
+    }
+
+    Instant offIsSureFrom() {
+        return offIsSureFrom;
+    }
+
+    long lastLook() {
+        return lastLook;
     }
 }

@@ -26,7 +26,7 @@ final class DefinitionImports {
     /** Returns what has to be done before a start, or else that start. */
     Duty before(Duty start, TrackedVm vm, VmRecord record) {
         String definition = record.spec().definition();
-        OwnershipState.DefinitionCopy copy = vm.ownership().copy;
+        OwnershipState.DefinitionCopy copy = vm.ownership().copy();
         boolean isCopyOnRecord = copy != null && copy.target().equals(definition);
         if (vm.guest() != null || !isCopied(definition) || isCopyOnRecord) {
             return start;
@@ -47,7 +47,7 @@ final class DefinitionImports {
                 && DefinitionPath.of(record.spec().definition())
                         .filter(DefinitionPath::isCopy)
                         .isPresent();
-        return importsCopy && !vm.ownership().isPreparationTried
+        return importsCopy && !vm.ownership().isPreparationTried()
                 ? Optional.of(GuestCall.of(GuestCall.Kind.PREPARE_IMPORT))
                 : Optional.empty();
     }
@@ -65,11 +65,11 @@ final class DefinitionImports {
 
     /** Records the result of an import, unless the VM has changed owners since it was requested. */
     void done(TrackedVm vm, DefinitionImport.Result result) {
-        DefinitionImport asked = vm.ownership().requestedImport;
+        DefinitionImport asked = vm.ownership().requestedImport();
         if (asked == null) {
             return;
         }
-        vm.ownership().copy = new OwnershipState.DefinitionCopy(asked.vm().definition(), result.definition());
+        vm.ownership().definitionCopied(asked.vm().definition(), result.definition());
         if (!result.whyInPlace().isEmpty() && !vm.startWait.isWaiting()) {
             core.tell(
                     Severity.WARNING,

@@ -17,7 +17,7 @@ final class DesiredStates implements VmRule {
 
     @Override
     public void observe(TrackedVm vm, SeenVm seen) {
-        vm.shutdown.observe(seen.record(), core.isHostLeaving, core.now);
+        vm.shutdown.observe(seen.record(), core.isHostLeaving(), core.now());
     }
 
     @Override
@@ -28,17 +28,17 @@ final class DesiredStates implements VmRule {
     /** A paused guest does not hear a request to shut down. If one resume does not help, it is turned off. */
     private Answer resumeOnRequest(TrackedVm vm, SeenVm seen) {
         boolean mayRun =
-                vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED) && core.isPlacedHere(seen) && !vm.hasSession;
+                vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED) && core.isPlacedHere(seen) && !vm.hasSession();
         boolean isWanted = Duties.isToRun(seen.record())
-                ? vm.suspension.isResumeOrdered(core.now)
-                : Duties.isToBeShutDown(seen.record()) && !vm.ownership().isResumedToShutDown;
+                ? vm.suspension.isResumeOrdered(core.now())
+                : Duties.isToBeShutDown(seen.record()) && !vm.ownership().isResumedToShutDown();
         return mayRun && isWanted ? Answer.of(GuestCall.of(GuestCall.Kind.RESUME_ON_REQUEST)) : Answer.NONE;
     }
 
     private Answer handOver(TrackedVm vm, SeenVm seen) {
         Optional<Duty> handOver =
-                core.hasRegistrations ? core.duties.handOver(seen.record(), vm.local()) : Optional.empty();
-        return handOver.isPresent() && core.now.isBefore(vm.handOver.nextTryAt())
+                core.hasRegistrations ? core.duties().handOver(seen.record(), vm.local()) : Optional.empty();
+        return handOver.isPresent() && core.now().isBefore(vm.handOver.nextTryAt())
                 ? Answer.waitFor(Wait.Reason.NEXT_ATTEMPT, vm.handOver.nextTryAt())
                 : Answer.of(handOver);
     }
@@ -50,8 +50,12 @@ final class DesiredStates implements VmRule {
         } else if (isStoppedByHypervisor(vm, record)) {
             return Answer.waitFor(Wait.Reason.HYPERVISOR);
         }
-        Optional<Duty> duty = core.duties.next(
-                vm.shutdown.isOverdue() ? record.withStopForced() : record, local(vm), core.settings, core.now);
+        Optional<Duty> duty = core.duties()
+                .next(
+                        vm.shutdown.isOverdue() ? record.withStopForced() : record,
+                        local(vm),
+                        core.settings(),
+                        core.now());
         // A guest that stalls in the middle of its shutdown keeps its time too.
         boolean waits = vm.shutdown.hasAnswer()
                 && record.stopRequest().filter(StopRequest::turnOff).isEmpty()
@@ -62,7 +66,7 @@ final class DesiredStates implements VmRule {
 
     /** Hyper-V applies its automatic stop actions while the agent still runs. The agent must not undo them. */
     private boolean isStoppedByHypervisor(TrackedVm vm, VmRecord record) {
-        return core.isHostLeaving
+        return core.isHostLeaving()
                 && core.hasRegistrations
                 && core.isPlacedHere(vm.seenRecord())
                 && LeftToHypervisor.suits(record)
@@ -71,7 +75,7 @@ final class DesiredStates implements VmRule {
 
     /** A guest that goes off while its host shuts down was not turned off by a person. */
     private LocalGuest local(TrackedVm vm) {
-        LocalGuest guest = vm.local().lostWithHost(core.isFirstOfBoot && !vm.hasRun);
-        return core.isHostLeaving ? guest.shutDown(false) : guest;
+        LocalGuest guest = vm.local().lostWithHost(core.isFirstOfBoot() && !vm.hasRun());
+        return core.isHostLeaving() ? guest.shutDown(false) : guest;
     }
 }

@@ -53,7 +53,7 @@ final class GuestNaming {
 
     /** Returns the candidates for each name, and has all those names tracked. */
     Map<VmId, List<GuestStatus>> sorted(List<GuestStatus> guests) {
-        told.values().removeIf(each -> !core.now.isBefore(each.until()));
+        told.values().removeIf(each -> !core.now().isBefore(each.until()));
         Map<VmId, List<GuestStatus>> found = new HashMap<>();
         List<GuestStatus> unsorted = renamed(guests);
         for (int i = 0; i < TRIES && !unsorted.isEmpty(); i++) {

@@ -51,7 +51,7 @@ final class GuestPolls {
 
     private void begin() {
         long id = core.nextId();
-        polling.begin(id, core.now);
+        polling.begin(id, core.now());
         core.decide(new NodeDecision.Poll(id));
     }
 
@@ -77,8 +77,8 @@ final class GuestPolls {
     }
 
     private void see(long id, List<GuestStatus> guests, Set<VmId> turnedOff) {
-        boolean isFirst = core.lastLook == 0;
-        core.lastLook = id;
+        boolean isFirst = core.lastLook() == 0;
+        core.pollAnswered(id);
         Set<String> present = guests.stream().map(GuestStatus::hypervisorId).collect(Collectors.toSet());
         if (isFirst) {
             residents.addAll(present);
@@ -113,14 +113,14 @@ final class GuestPolls {
                 }
             }
             if (vm.isOff() && turnedOff.contains(vm.id)) {
-                vm.memory = vm.memory.withStartable(true);
+                vm.stopExcused();
             }
             if (vm.identity.hasLookalike() && vm.known.isUnknown() && !vm.reading.isUnderWay()) {
                 reads.read(vm);
             }
             noteUnexplainedPause(vm, !isSame);
             vm.pollFreshness.polled();
-            if (isFirst || wasBlind || !isSame || vm.isEvaluatedAtEachPoll) {
+            if (isFirst || wasBlind || !isSame || vm.isEvaluatedAtEachPoll()) {
                 core.changed(vm);
             }
         }
@@ -139,7 +139,7 @@ final class GuestPolls {
     }
 
     private void noteUnexplainedPause(TrackedVm vm, boolean isNew) {
-        boolean isOfForgotten = isNew && core.now.isBefore(core.forgottenCallsUntil);
+        boolean isOfForgotten = isNew && core.now().isBefore(core.forgottenCallsUntil());
         if (vm.is(GuestState.PAUSED) && isOfForgotten) {
             vm.suspension.pausedByUntracedCall();
             // The next agent process will find saved state, and must not attribute this pause to an operator.
@@ -162,12 +162,12 @@ final class GuestPolls {
                 before != null && (before.state() == GuestState.RUNNING || before.state() == GuestState.PAUSED);
         if (wasThere && vm.isOff() && (core.lease.isMarked() || !core.lease.isHeld())) {
             // Self-fencing has turned it off, and may have had no room for a note. This is not a VM failure.
-            vm.memory = vm.memory.withStartable(true);
+            vm.stopExcused();
         }
         if (vm.startWait.isWaiting() && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {
             // The registration it was waiting for has arrived.
             vm.startWait.end();
-            vm.memory = vm.memory.withNotBefore(core.now);
+            vm.nextAttemptAt(core.now());
         }
         if (!vm.is(GuestState.PAUSED)) {
             vm.suspension.pauseEnded();
@@ -186,7 +186,7 @@ final class GuestPolls {
     }
 
     void tick() {
-        if (!core.now.isBefore(polling.dueAt())) {
+        if (!core.now().isBefore(polling.dueAt())) {
             begin();
         }
     }

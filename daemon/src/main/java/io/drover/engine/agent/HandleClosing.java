@@ -50,12 +50,7 @@ final class HandleClosing {
     /** Notes the coordinator's confirmation of whose handles may be closed. */
     void confirmed(TrackedVm vm, ClosingOrder order) {
         ClosingAttempts attempts = vm.ownership().closing;
-        ClosingOrder before = attempts.order;
-        attempts.order = order;
-        if (before != null && !before.covers(attempts.order)) {
-            attempts.nextAt = Instant.MIN;
-        }
-        attempts.confirmedUntil = core.in(CONFIRMED_FOR);
+        attempts.confirmed(order, core.in(CONFIRMED_FOR));
         review(vm);
         if (attempts.startDelay.hasBegun() || vm.startWait.isWaiting()) {
             closeIfDue(vm);
@@ -69,28 +64,28 @@ final class HandleClosing {
             return Answer.NONE;
         }
         return holdsStart(delay)
-                ? Answer.waitFor(Wait.Reason.HANDLES, delay.endsAt(core.now))
-                : Answer.notYet(Wait.Reason.HANDLES, core.now);
+                ? Answer.waitFor(Wait.Reason.HANDLES, delay.endsAt(core.now()))
+                : Answer.notYet(Wait.Reason.HANDLES, core.now());
     }
 
     private boolean holdsStart(StartDelay delay) {
-        return !core.now.isBefore(noDelayUntil) && core.now.isBefore(delay.endsAt(core.now));
+        return !core.now().isBefore(noDelayUntil) && core.now().isBefore(delay.endsAt(core.now()));
     }
 
     /** Has the handles closed for a start that is due. */
     void startIsDue(TrackedVm vm) {
         StartDelay delay = vm.ownership().closing.startDelay;
-        delay.begin(core.now);
+        delay.begin(core.now());
         closeIfDue(vm);
         if (!holdsStart(delay)) {
-            noDelayUntil = core.now.isBefore(noDelayUntil) ? noDelayUntil : core.in(NO_DELAY_FOR);
+            noDelayUntil = core.now().isBefore(noDelayUntil) ? noDelayUntil : core.in(NO_DELAY_FOR);
             delay.end();
         }
     }
 
     private boolean closesFirst(VmRecord record) {
         return core.hasRegistrations
-                && core.settings.failover().closeHandles()
+                && core.settings().failover().closeHandles()
                 && !record.spec().traits().host().isEmpty()
                 && record.lastFailover()
                         .filter(failover -> failover.generation() + 1 >= record.generation()
@@ -105,11 +100,14 @@ final class HandleClosing {
             attempts.closed.addAll(seen.record().reopenedBy());
         }
         ClosingOrder order = attempts.closable().orElse(null);
-        if (mayClose(vm) && order != null && !calls.containsKey(vm.id) && !core.now.isBefore(attempts.nextAt)) {
+        if (mayClose(vm)
+                && order != null
+                && !calls.containsKey(vm.id)
+                && !core.now().isBefore(attempts.nextAt())) {
             actions.call(
-                    vm, GuestCall.closeHandles(order, core.settings.failover().closeHandles()));
-            calls.put(vm.id, new OpenCall(core.lastId(), core.now, attempts, order));
-            vm.evaluateBy(attempts.confirmedUntil);
+                    vm, GuestCall.closeHandles(order, core.settings().failover().closeHandles()));
+            calls.put(vm.id, new OpenCall(core.lastId(), core.now(), attempts, order));
+            vm.evaluateBy(attempts.confirmedUntil());
         }
     }
 
@@ -125,7 +123,7 @@ final class HandleClosing {
     }
 
     boolean isConfirmed(TrackedVm vm) {
-        return core.now.isBefore(vm.ownership().closing.confirmedUntil);
+        return core.now().isBefore(vm.ownership().closing.confirmedUntil());
     }
 
     /** Cancels a call that has lost its justification. The former host may be back, and may even get the VM again. */
@@ -140,7 +138,7 @@ final class HandleClosing {
                         .closable()
                         .filter(order -> order.covers(call.order()))
                         .isPresent()) {
-            vm.evaluateBy(call.attempts().confirmedUntil);
+            vm.evaluateBy(call.attempts().confirmedUntil());
         } else {
             calls.remove(vm.id);
             core.decide(new NodeDecision.CallOff(call.id()));
@@ -154,14 +152,7 @@ final class HandleClosing {
         }
         calls.remove(vm.id);
         ClosingAttempts attempts = call.attempts();
-        attempts.last = result;
-        attempts.hasClosedAny |= result.count() > 0;
-        // The handles of a host that shows signs of life are not even listed while it has a disk open.
-        attempts.isUnlisted = !attempts.hasClosedAny
-                && result.obstacle().isEmpty()
-                && call.order().running().isEmpty();
-        attempts.startDelay.end();
-        attempts.nextAt = call.begunAt().plus(RETRY);
+        attempts.answered(call.order(), result, call.begunAt().plus(RETRY));
         if (result.hasSucceeded()) {
             // Even if another node of the file server has failed: a handle that appears from now on is a sign of life.
             attempts.closed.addAll(call.order().unreachable());
@@ -172,7 +163,7 @@ final class HandleClosing {
             report(vm, result.obstacle());
         }
         if (result.count() > 0 && vm.startWait.isWaiting()) {
-            vm.memory = vm.memory.withNotBefore(core.now);
+            vm.nextAttemptAt(core.now());
         }
         core.changed(vm);
     }
@@ -180,21 +171,21 @@ final class HandleClosing {
     /** Notes that a start has found the VM's files locked. If the file server had listed no handle, the closing has failed. */
     void foundLocked(TrackedVm vm) {
         ClosingAttempts attempts = vm.ownership().closing;
-        attempts.isLockedAgain = attempts.hasClosedAny;
-        if (attempts.isUnlisted && isConfirmed(vm)) {
-            attempts.last = UNLISTED;
+        attempts.foundLocked();
+        if (attempts.isUnlisted() && isConfirmed(vm)) {
+            attempts.provedInVain(UNLISTED);
             report(vm, UNLISTED.obstacle());
         }
     }
 
     void guestRuns(TrackedVm vm) {
-        vm.ownership().closing.isLockedAgain = false;
+        vm.ownership().closing.guestRuns();
     }
 
     /** Returns the write that keeps a later owner, or the next agent here, from closing the same hosts' handles again. */
     Optional<Duty> recordReopening(TrackedVm vm, SeenVm seen) {
         ClosingAttempts attempts = vm.ownership().closing;
-        if (!attempts.isLockedAgain
+        if (!attempts.isLockedAgain()
                 || !core.isPlacedHere(seen)
                 || seen.record().reopenedBy().containsAll(attempts.closed)) {
             return Optional.empty();
@@ -216,8 +207,8 @@ final class HandleClosing {
 
     private void report(TrackedVm vm, String obstacle) {
         ClosingAttempts attempts = vm.ownership().closing;
-        if (!obstacle.equals(attempts.reported)) {
-            attempts.reported = obstacle;
+        if (!obstacle.equals(attempts.reported())) {
+            attempts.obstacleReported(obstacle);
             core.tell(
                     Severity.WARNING,
                     EventKind.VM,
@@ -228,11 +219,11 @@ final class HandleClosing {
 
     /** Says why this node has not freed the files of a VM that waits for them. */
     String whyStillOpen(TrackedVm vm) {
-        ClosedHandles last = vm.ownership().closing.last;
+        ClosedHandles last = vm.ownership().closing.last();
         if (last != null && !last.obstacle().isEmpty()) {
             return last.obstacle();
         }
-        if (last == null && !core.settings.failover().closeHandles()) {
+        if (last == null && !core.settings().failover().closeHandles()) {
             return ClosedHandles.TURNED_OFF.obstacle();
         }
         if (!isConfirmed(vm)) {

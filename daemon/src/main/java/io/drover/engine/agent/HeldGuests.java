@@ -94,14 +94,14 @@ final class HeldGuests {
                 seen.record().stopRequest().filter(StopRequest::turnOff).isPresent();
         // Hyper-V refuses to resume a guest whose storage is away.
         boolean waitsForStorage = vm.is(Vitals.STALLED) && core.hasRegistrations;
-        return core.isPlacedHere(seen) && !isTurnedOff && !vm.hasSession && !waitsForStorage
+        return core.isPlacedHere(seen) && !isTurnedOff && !vm.hasSession() && !waitsForStorage
                 ? Answer.of(GuestCall.of(GuestCall.Kind.RESUME))
                 : Answer.NONE;
     }
 
     /** Clears the hold mark once no guest remains paused under it. */
     void clearMarkIfOver() {
-        if (!core.lease.canJudgeMark(core.lastLook, core.now)) {
+        if (!core.lease.canJudgeMark(core.lastLook(), core.now())) {
             return;
         }
         for (TrackedVm vm : core.vms.values()) {

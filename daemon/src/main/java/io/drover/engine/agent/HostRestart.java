@@ -26,19 +26,19 @@ final class HostRestart implements VmRule {
         Optional<Instant> actedAt = record.outsideAct()
                 .filter(act -> isOwn && act.node().equals(core.self))
                 .flatMap(OutsideAct::at)
-                .map(at -> core.clock.ownAtLatest(at, core.now));
+                .map(at -> core.clock().ownAtLatest(at, core.now()));
         if (actedAt.isEmpty()) {
             return Answer.NONE;
-        } else if (core.bootedAt.isAfter(actedAt.get())) {
+        } else if (core.bootedAt().isAfter(actedAt.get())) {
             return Answer.of(new Duty.Store(
                     record.wentDownWith(core.self), "went down with " + core.self + ", and will be restarted"));
-        } else if (core.isHostLeaving) {
+        } else if (core.isHostLeaving()) {
             // The shutdown began in time, but its drain can take longer.
             return Answer.NONE;
         }
         Instant settledAt = actedAt.get().plus(OutsideAct.RECENT);
-        if (core.now.isBefore(settledAt)) {
-            return Answer.notYet(Wait.Reason.CAUSE_OF_STOP, core.clock.lookAgainAt(settledAt, core.now));
+        if (core.now().isBefore(settledAt)) {
+            return Answer.notYet(Wait.Reason.CAUSE_OF_STOP, core.clock().lookAgainAt(settledAt, core.now()));
         }
         return Answer.of(new Duty.Store(
                 record.has(Kind.SAVED) ? record.withOutsideAct(Kind.SAVED, core.self) : record.withoutOutsideAct(),

@@ -20,13 +20,13 @@ final class Housekeeping implements VmRule {
         OwnershipState ownership = vm.ownership();
         if (!isSettledHere(vm)) {
             return Answer.NONE;
-        } else if (core.now.isBefore(ownership.separationWantedUntil)
+        } else if (core.now().isBefore(ownership.separationWantedUntil())
                 && !seen.record().spec().isWatched()
-                && !core.now.isBefore(ownership.separations.dueAt())) {
+                && !core.now().isBefore(ownership.separations.dueAt())) {
             return Answer.of(GuestCall.of(GuestCall.Kind.SEPARATE));
         }
         // The VMs that are still down need the share first.
-        return starts.isImporting() || core.now.isBefore(ownership.tidying.dueAt())
+        return starts.isImporting() || core.now().isBefore(ownership.tidying.dueAt())
                 ? Answer.NONE
                 : Answer.of(GuestCall.of(GuestCall.Kind.TIDY));
     }
@@ -46,7 +46,7 @@ final class Housekeeping implements VmRule {
                 && guest.definition().equalsIgnoreCase(seen.record().spec().definition())
                 && imports.isCopied(guest.definition())
                 && seen.record().storageMove().isEmpty()
-                && !vm.hasSession
+                && !vm.hasSession()
                 && !vm.pending.isBusy();
     }
 }

@@ -38,8 +38,7 @@ final class LettingGo {
     void observe(TrackedVm vm) {
         SeenVm seen = vm.record();
         if (seen != null) {
-            vm.wasLastHere = isHere(seen.record());
-            vm.formerValues = seen.record().own().former();
+            vm.seenManaged(isHere(seen.record()), seen.record().own().former());
         }
         if (vm.lettingGo.dueAt().isAfter(Instant.MIN) && isSettled(vm) && due(vm).isEmpty()) {
             vm.lettingGo.reset();
@@ -48,7 +47,7 @@ final class LettingGo {
 
     /** Each survey has the VM evaluated, which is soon enough for the next attempt. */
     Answer decide(TrackedVm vm) {
-        return core.now.isBefore(vm.lettingGo.dueAt()) ? Answer.NONE : Answer.of(due(vm));
+        return core.now().isBefore(vm.lettingGo.dueAt()) ? Answer.NONE : Answer.of(due(vm));
     }
 
     private Optional<Duty> due(TrackedVm vm) {
@@ -59,8 +58,8 @@ final class LettingGo {
             return Optional.empty();
         }
         Set<BootChange> changes = settings.changes();
-        if (vm.wasLastHere && !settings.unnoted(vm.formerValues).equals(BootValues.NONE)) {
-            return Optional.of(GuestCall.noteAgain(vm.formerValues));
+        if (vm.wasLastHere() && !settings.unnoted(vm.formerValues()).equals(BootValues.NONE)) {
+            return Optional.of(GuestCall.noteAgain(vm.formerValues()));
         } else if (changes.contains(BootChange.ACTIONS) && isOver(BootChange.ACTIONS, vm, guest)) {
             return Optional.of(GuestCall.of(GuestCall.Kind.RESTORE_ACTIONS));
         }
@@ -71,11 +70,11 @@ final class LettingGo {
 
     /** In safe mode, a missing record does not mean that somebody has removed the VM. */
     private boolean isSettled(TrackedVm vm) {
-        return core.hasSettings
-                && core.settings.failover().mode() != FailoverPolicy.Mode.SAFE_MODE
+        return core.hasSettings()
+                && core.settings().failover().mode() != FailoverPolicy.Mode.SAFE_MODE
                 && core.lease.mayBegin()
                 && !core.isBlind(vm)
-                && !vm.hasSession
+                && !vm.hasSession()
                 && !vm.isBusyOnHost()
                 && !vm.identity.isAmbiguous()
                 && !ScratchNames.isVm(vm.id.value());
@@ -84,7 +83,7 @@ final class LettingGo {
     private boolean isOver(BootChange change, TrackedVm vm, GuestStatus guest) {
         SeenVm seen = vm.record();
         if (seen == null) {
-            return vm.known.isAbsent() && !clustered.isExpected(vm.id) && (vm.wasLastHere || isInUse(guest));
+            return vm.known.isAbsent() && !clustered.isExpected(vm.id) && (vm.wasLastHere() || isInUse(guest));
         }
         VmRecord record = seen.record();
         VmSpec spec = record.spec();

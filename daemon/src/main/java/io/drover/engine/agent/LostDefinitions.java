@@ -47,7 +47,7 @@ final class LostDefinitions implements VmRule {
                             + " no longer exists or was replaced"));
         }
         // The periodic evaluation of all VMs is soon enough for the next search.
-        return core.now.isBefore(search.nextTryAt())
+        return core.now().isBefore(search.nextTryAt())
                 ? Answer.notYet(Wait.Reason.NEXT_ATTEMPT, Instant.MAX)
                 : Answer.of(GuestCall.of(GuestCall.Kind.LOCATE));
     }
@@ -59,15 +59,15 @@ final class LostDefinitions implements VmRule {
         boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
         boolean hasFailedToStart = isLastOwner
                 ? record.failed()
-                : core.isPlacedHere(seen) && !vm.ownership().trouble.isEmpty();
+                : core.isPlacedHere(seen) && !vm.ownership().trouble().isEmpty();
         return ((isLastOwner
                                 && (vm.identity.hasRetired()
                                         || vm.ownership().search.isRequested()))
                         || (isRegistered && hasFailedToStart))
                 && core.hasRegistrations
                 && core.lease.mayBegin()
-                && core.settings.failover().mode() != FailoverPolicy.Mode.SAFE_MODE
-                && !vm.hasSession
+                && core.settings().failover().mode() != FailoverPolicy.Mode.SAFE_MODE
+                && !vm.hasSession()
                 && Shares.isShared(record.spec().definition())
                 && DefinitionPath.of(record.spec().definition()).isPresent();
     }

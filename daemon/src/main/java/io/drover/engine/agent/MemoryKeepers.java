@@ -25,14 +25,14 @@ record MemoryKeepers(CoreState core) implements VmRule {
         boolean isSavedToLeave = vm.is(GuestState.SAVED)
                 && seen.record().savedState().isByDrover()
                 && seen.record().stopRequest().isPresent();
-        if (isSavedToLeave && !state.isSaveSeen) {
-            vm.handOver.guestIsSaved(core.now);
+        if (isSavedToLeave && !state.isSaveSeen()) {
+            vm.handOver.guestIsSaved(core.now());
         }
-        state.isSaveSeen = isSavedToLeave;
+        state.saveObserved(isSavedToLeave);
         if (core.isPlacedHere(seen) && isAwaited(vm, seen.record())) {
-            state.awaitsMemorySince = TimeOrder.earlier(state.awaitsMemorySince, core.now);
-            state.trouble = "waiting for " + seen.record().savedState().keeper().orElseThrow()
-                    + " to hand over its saved state";
+            state.memoryAwaited(core.now());
+            state.ranInto("waiting for " + seen.record().savedState().keeper().orElseThrow()
+                    + " to hand over its saved state");
         }
     }
 
@@ -40,7 +40,7 @@ record MemoryKeepers(CoreState core) implements VmRule {
     public Answer decide(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
         SavedState known = record.savedState();
-        if (!core.hasRegistrations || !core.isPlacedHere(seen) || vm.hasSession) {
+        if (!core.hasRegistrations || !core.isPlacedHere(seen) || vm.hasSession()) {
             return Answer.NONE;
         } else if (vm.is(GuestState.SAVED)) {
             return known.isByDrover() && !known.isKeptBy(core.self)
@@ -61,15 +61,15 @@ record MemoryKeepers(CoreState core) implements VmRule {
     private Answer awaitHandOver(TrackedVm vm, VmRecord record) {
         boolean wasGivenBack = record.failures().stream()
                 .anyMatch(failure -> failure.isHeldUp() && failure.generation() + 1 == record.generation());
-        Instant end = TimeOrder.earlier(vm.ownership().awaitsMemorySince, core.now)
+        Instant end = TimeOrder.earlier(vm.ownership().awaitsMemorySince(), core.now())
                 .plus(wasGivenBack ? LAST_WAIT : FIRST_WAIT);
-        if (core.now.isBefore(end)) {
+        if (core.now().isBefore(end)) {
             return Answer.waitFor(Wait.Reason.SAVED_MEMORY, end);
         }
         String why = record.savedState().keeper().orElseThrow() + " has not handed over its saved state";
         return Answer.of(
                 !wasGivenBack && core.isFailoverEnabled()
-                        ? core.duties.heldUp(record, why, core.now)
+                        ? core.duties().heldUp(record, why, core.now())
                         : new Duty.Store(record.withMemoryLost(), "is started from its files, because " + why));
     }
 }

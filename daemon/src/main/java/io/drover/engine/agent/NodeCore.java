@@ -120,7 +120,7 @@ public final class NodeCore {
         if (event instanceof NodeEvent.Tick && now.isBefore(wakeAt)) {
             return List.of();
         }
-        core.now = now;
+        core.eventArrivedAt(now);
         take(event);
         reconciler.evaluateChanged();
         starts.advance();
@@ -136,7 +136,7 @@ public final class NodeCore {
             case NodeEvent.Looked looked -> polls.answered(looked);
             case NodeEvent.LookFailed failed -> {
                 polls.failed(failed.id());
-                core.lookFailure = failed.text();
+                core.pollFailed(failed.text());
             }
             case NodeEvent.RecordRead read -> core.find(read.vm()).ifPresent(vm -> recordRead(vm, read));
             case NodeEvent.RecordNotRead notRead ->
@@ -162,7 +162,7 @@ public final class NodeCore {
                                 vm -> results.failed(vm, failed.id(), failed.kind(), failed.text(), failed.remedy()));
             case NodeEvent.MigrationBegan began -> {
                 TrackedVm vm = core.tracked(began.vm().id());
-                vm.hasSession = true;
+                vm.sessionBegan();
                 // An incoming guest may run before its record has been read here.
                 if (!began.vm().isUnleased()) {
                     clustered.list(vm, ProtectedGuests.Entry.of(began.vm()));
@@ -179,26 +179,17 @@ public final class NodeCore {
             case NodeEvent.MigrationEnded ended -> migrationEnded(core.tracked(ended.vm()));
             case NodeEvent.Started started -> start(started);
             case NodeEvent.LeaseChanged changed -> leaseChanged(changed.state());
-            case NodeEvent.ReturnedLate late -> {
-                core.hasReturnedLate = late.isSo();
-                if (late.isSo()) {
-                    core.returnedLateAt = core.lastId();
-                }
-                core.allChanged();
-            }
+            case NodeEvent.ReturnedLate late -> core.lateReturnReported(late.isSo());
             case NodeEvent.PausedByWatchdog paused ->
                 core.tracked(paused.vm()).suspension.pausedByWatchdog();
             case NodeEvent.SaveWasAsked save ->
-                core.tracked(save.vm()).suspension.saveRequestedAt(core.now.minus(save.ago()));
+                core.tracked(save.vm()).suspension.saveRequestedAt(core.now().minus(save.ago()));
             case NodeEvent.HeldForLease paused -> held.wasHeld(core.tracked(paused.vm()));
             case NodeEvent.Surveyed surveyed -> surveys.answered(surveyed.id(), surveyed.survey());
             case NodeEvent.WindowsClusterChanged _ -> surveys.hostChanged();
-            case NodeEvent.HostLeaves leaves -> {
-                core.isHostLeaving = leaves.isSo();
-                core.allChanged();
-            }
+            case NodeEvent.HostLeaves leaves -> core.hostLeavingReported(leaves.isSo());
             case NodeEvent.PollWanted _ -> polls.poll();
-            case NodeEvent.HostBooted booted -> core.bootedAt = booted.at();
+            case NodeEvent.HostBooted booted -> core.hostBooted(booted.at());
             case NodeEvent.ClockDiffers differs -> core.clockIsAhead(differs.ahead());
             case NodeEvent.AgentStops _ -> clustered.agentStops();
             case NodeEvent.Named named -> polls.named(named.identifiers());
@@ -233,9 +224,7 @@ public final class NodeCore {
             }
             case NodeEvent.SettingsRead read -> {
                 if (watched.isAnswered(WatchedRecord.SETTINGS, read.id())) {
-                    core.settings = read.settings();
-                    core.hasSettings = true;
-                    core.allChanged();
+                    core.settingsRead(read.settings());
                 }
             }
             case NodeEvent.NodeRead read -> {
@@ -250,17 +239,10 @@ public final class NodeCore {
 
     private void start(NodeEvent.Started started) {
         core.lease.start(started.isHoldMarkSet(), started.inherited(), core.in(Timeouts.CALL));
-        core.isFirstOfBoot = started.isFirstOfBoot();
         clustered.start(started.guests());
-        started.lateStarts().forEach((vm, until) -> {
-            TrackedVm tracked = core.tracked(vm);
-            tracked.memory = tracked.memory.withLateStart(until);
-        });
-        boolean hasUnknownPredecessor = core.incarnation > 1 && core.lease.remembersNothing();
-        core.forgottenCallsUntil = hasUnknownPredecessor ? core.in(Timeouts.RESPONSE) : core.now;
-        leaseChangesAt = core.lease.changesAt(core.now);
-        core.offIsSureFrom = started.inherited().isPresent() ? core.in(START_TIME) : core.now;
-        core.inheritedStartsUntil = started.inherited().isPresent() ? core.in(Timeouts.LATE_EFFECT) : core.now;
+        started.lateStarts().forEach((vm, until) -> core.tracked(vm).startMayComeLate(until));
+        core.agentStarted(started);
+        leaseChangesAt = core.lease.changesAt(core.now());
         unmanagedAt = core.in(STRANGERS);
         watched.readAll();
         polls.poll();
@@ -270,7 +252,7 @@ public final class NodeCore {
     private void leaseChanged(LeaseState next) {
         boolean wasHeld = core.lease.isHeld();
         core.lease.become(next, core.lastId());
-        leaseChangesAt = core.lease.changesAt(core.now);
+        leaseChangesAt = core.lease.changesAt(core.now());
         if (wasHeld && !core.lease.isHeld()) {
             core.noteThosePausedByPersons();
             core.decide(new NodeDecision.TellMigrations(false));
@@ -305,7 +287,7 @@ public final class NodeCore {
         if (node.get().incarnation() > core.incarnation) {
             // This may be the node's own next incarnation, which will replace this core in less than a lease period. A
             // revoked incarnation has no lease to wait out, and may never have had one.
-            if (isRevoked || core.lease.hasGivenUp(core.now)) {
+            if (isRevoked || core.lease.hasGivenUp(core.now())) {
                 core.lease.leave();
                 core.decide(new NodeDecision.Rejoin("another agent has joined as " + core.self + " since"));
             }
@@ -333,18 +315,18 @@ public final class NodeCore {
         watched.tick();
         polls.tick();
         surveys.tick();
-        if (!core.now.isBefore(unmanagedAt)) {
+        if (!core.now().isBefore(unmanagedAt)) {
             unmanagedAt = core.in(STRANGERS);
             reads.readUnmanaged();
-            core.vms.values().removeIf(vm -> vm.isOver(core.now));
+            core.vms.values().removeIf(vm -> vm.isOver(core.now()));
             core.allChanged();
         }
-        if (!core.now.isBefore(leaseChangesAt)) {
-            leaseChangesAt = core.lease.changesAt(core.now);
+        if (!core.now().isBefore(leaseChangesAt)) {
+            leaseChangesAt = core.lease.changesAt(core.now());
             standingChanged();
         }
         for (TrackedVm vm : core.vms.values()) {
-            if (core.now.isBefore(vm.dueAt())) {
+            if (core.now().isBefore(vm.dueAt())) {
                 continue;
             }
             results.tick(vm);
@@ -364,7 +346,7 @@ public final class NodeCore {
     }
 
     private void migrationEnded(TrackedVm vm) {
-        vm.hasSession = false;
+        vm.sessionEnded();
         vm.suspension.migrationEnded();
         vm.attempt.sessionEnded();
         vm.pollFreshness.migrationEnded(core.lastId());

@@ -40,7 +40,7 @@ public final class NodeFacts {
 
     /** Returns why the node cannot receive a guest now, or empty if it can. */
     public Optional<String> notReceiving() {
-        if (!core.isFollowing) {
+        if (!core.isFollowing()) {
             return Optional.of("it has not yet read which VMs it owns");
         }
         return core.lease.isLeaving() ? Optional.of("it is about to rejoin") : Optional.empty();
@@ -48,12 +48,12 @@ public final class NodeFacts {
 
     /** Returns whether the hypervisor has been polled. Until then, {@link #guests} is meaningless. */
     public boolean hasLooked() {
-        return core.lastLook != 0;
+        return core.lastLook() != 0;
     }
 
     /** Returns why the hypervisor has never listed its guests; empty if it has, or has not failed to. */
     public Optional<String> whyNotLooked() {
-        return hasLooked() || core.lookFailure.isEmpty() ? Optional.empty() : Optional.of(core.lookFailure);
+        return hasLooked() || core.lookFailure().isEmpty() ? Optional.empty() : Optional.of(core.lookFailure());
     }
 
     /** Returns whether a {@link NodeEvent.AgentStops} has yet to take guests out of the lease. */
@@ -92,8 +92,8 @@ public final class NodeFacts {
     /** It is unknown what an earlier incarnation of this boot has asked for, unless the guest has run since. */
     private boolean mayStartLate(TrackedVm vm) {
         return vm.seenRecord().record().phase().equals(new Phase.Stopped(Optional.of(core.self)))
-                && (core.now.isBefore(vm.unansweredStartUntil)
-                        || (!vm.hasRun && core.now.isBefore(core.inheritedStartsUntil)));
+                && (core.now().isBefore(vm.unansweredStartUntil())
+                        || (!vm.hasRun() && core.now().isBefore(core.inheritedStartsUntil())));
     }
 
     /** Returns the known status of each guest on this host, sorted by name. */
@@ -116,7 +116,7 @@ public final class NodeFacts {
         for (TrackedVm vm : core.vms.values()) {
             Optional<Instant> until = vm.pending.isStarting()
                     ? Optional.of(core.in(Timeouts.LATE_EFFECT))
-                    : vm.memory.lateStartUntil().filter(core.now::isBefore);
+                    : vm.memory().lateStartUntil().filter(core.now()::isBefore);
             until.ifPresent(moment -> late.put(vm.id, moment));
         }
         return late;
@@ -157,7 +157,7 @@ public final class NodeFacts {
         Map<VmId, String> retired = new HashMap<>();
         core.vms.values().stream()
                 .filter(vm -> vm.identity.hasRetired())
-                .forEach(vm -> retired.put(vm.id, vm.retirementAlarm.problem(core.now)));
+                .forEach(vm -> retired.put(vm.id, vm.retirementAlarm.problem(core.now())));
         Map<VmId, CopyReport> reports = new HashMap<>();
         core.vms.values().forEach(vm -> vm.identity.copyReport().ifPresent(copy -> reports.put(vm.id, copy)));
         return surveys.abilities()
@@ -191,7 +191,7 @@ public final class NodeFacts {
 
     /** Returns the new guests that run, and that {@code placement.addNewVms} asks to add to the cluster. */
     public List<VmId> toBeAdded() {
-        return core.settings.placement().addNewVms()
+        return core.settings().placement().addNewVms()
                 ? names(vm -> vm.isNewcomer()
                         && !vm.mayBeRole(core.hasRegistrations)
                         && vm.known.isAbsent()
@@ -202,8 +202,9 @@ public final class NodeFacts {
     /** Returns whether this host has just saved a VM that another host is to restore. */
     public boolean hasMemoryToHandOver(VmId vm) {
         return core.find(vm)
-                .filter(tracked ->
-                        core.hasRegistrations && tracked.is(GuestState.SAVED) && tracked.handOver.isExpected(core.now))
+                .filter(tracked -> core.hasRegistrations
+                        && tracked.is(GuestState.SAVED)
+                        && tracked.handOver.isExpected(core.now()))
                 .map(TrackedVm::record)
                 .map(SeenVm::record)
                 .filter(record -> record.desired() == DesiredState.RUNNING && !record.isParked())
@@ -219,7 +220,7 @@ public final class NodeFacts {
     public boolean isWarmingUp(VmId vm) {
         return core.find(vm)
                 .filter(found -> found.is(GuestState.RUNNING))
-                .filter(found -> found.warmUp.isUnderWay(core.now))
+                .filter(found -> found.warmUp.isUnderWay(core.now()))
                 .isPresent();
     }
 
@@ -227,7 +228,7 @@ public final class NodeFacts {
     public Map<VmId, ReadySign> awaitedPorts() {
         Map<VmId, ReadySign> ports = new TreeMap<>();
         core.vms.values().stream()
-                .filter(vm -> vm.warmUp.awaitsSign(core.now) && vm.record() != null && vm.is(GuestState.RUNNING))
+                .filter(vm -> vm.warmUp.awaitsSign(core.now()) && vm.record() != null && vm.is(GuestState.RUNNING))
                 .forEach(vm -> ports.put(vm.id, vm.seenRecord().record().spec().readyWhen()));
         ports.values().removeIf(sign -> !sign.isPort());
         return ports;
@@ -258,7 +259,7 @@ public final class NodeFacts {
 
     /** Returns the VM's current problem on this node, or an empty string. */
     public String trouble(VmId vm) {
-        return core.find(vm).map(found -> found.ownership().trouble).orElse("");
+        return core.find(vm).map(found -> found.ownership().trouble()).orElse("");
     }
 
     /** Returns whether Drover has paused a guest, and resumes it unasked. */
@@ -268,6 +269,6 @@ public final class NodeFacts {
 
     /** Returns the cluster settings as last read. */
     public ClusterSettings settings() {
-        return core.settings;
+        return core.settings();
     }
 }

@@ -1,7 +1,6 @@
 package io.drover.engine.agent;
 
 import io.drover.model.NodeId;
-import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Grounds;
 import io.drover.model.event.Severity;
@@ -52,16 +51,18 @@ final class OutsideActs implements VmRule {
         GuestStatus now = vm.guest();
         if (now == null) {
             boolean mayBeHandedOver =
-                    before != null && !before.state().isInMemory() && vm.handOver.mayTakeEffect(core.now);
+                    before != null && !before.state().isInMemory() && vm.handOver.mayTakeEffect(core.now());
             vm.presence.went(
-                    vm.hasSession || vm.pollFreshness.state() == PollFreshness.State.AFTER_MIGRATION || mayBeHandedOver,
+                    vm.hasSession()
+                            || vm.pollFreshness.state() == PollFreshness.State.AFTER_MIGRATION
+                            || mayBeHandedOver,
                     before != null && before.state() == GuestState.OFF);
             tellIfDeleted(core, vm);
         } else if (before != null) {
             vm.presence.changed(before.state(), now.state(), core.lastId());
         } else if (!isFirstPoll) {
             vm.presence.arrived(core.lastId());
-            vm.ownership().isRegisteredAnew = true;
+            vm.ownership().guestRegistered();
             vm.handOver.holdUntil(core.in(MISSED_WITHIN));
         }
         if (before == null || now == null || before.state() != now.state()) {
@@ -79,17 +80,17 @@ final class OutsideActs implements VmRule {
         boolean wasInMemory = before != null && before.state().isInMemory();
         if (core.lease.isMarked() && (wasInMemory || before == null)) {
             vm.suspension.savedForLease();
-        } else if (wasInMemory && !core.isHostLeaving) {
-            vm.suspension.foundSaved(core.now);
+        } else if (wasInMemory && !core.isHostLeaving()) {
+            vm.suspension.foundSaved(core.now());
         }
     }
 
     private static void tellIfPausedByOthers(CoreState core, TrackedVm vm) {
         boolean mayBeDrover = core.lease.isMarked()
                 || !core.lease.isHeld()
-                || vm.hasSession
+                || vm.hasSession()
                 || vm.pollFreshness.state() == PollFreshness.State.AFTER_MIGRATION
-                || core.now.isBefore(core.forgottenCallsUntil);
+                || core.now().isBefore(core.forgottenCallsUntil());
         if (!mayBeDrover
                 && !vm.is(Vitals.STALLED)
                 && !vm.isBusyOnHost()
@@ -101,8 +102,8 @@ final class OutsideActs implements VmRule {
 
     /** Tells of a VM that somebody has created or brought here, as soon as it is known not to be a role. */
     static void tellIfNew(CoreState core, TrackedVm vm) {
-        if (vm.isToBeAnnounced && !vm.mayBeRole(core.hasRegistrations)) {
-            vm.isToBeAnnounced = false;
+        if (vm.isToBeAnnounced() && !vm.mayBeRole(core.hasRegistrations)) {
+            vm.announced();
             if (vm.isNewcomer()) {
                 core.tell(
                         Severity.INFO,
@@ -131,7 +132,7 @@ final class OutsideActs implements VmRule {
 
     /** Returns whether a guest that is off has come so lately that its owner may not have missed it yet. */
     static boolean mayHaveCrashedOnArrival(CoreState core, TrackedVm vm) {
-        return vm.presence.hasArrived() && vm.is(GuestState.OFF) && vm.handOver.isHeld(core.now);
+        return vm.presence.hasArrived() && vm.is(GuestState.OFF) && vm.handOver.isHeld(core.now());
     }
 
     /** Returns whether somebody else has brought the guest here, where its record does not place it. */
@@ -163,7 +164,7 @@ final class OutsideActs implements VmRule {
     private boolean hasOutlastedFailover(TrackedVm vm, VmRecord record) {
         GuestStatus guest = vm.guest();
         return guest != null
-                && vm.presence.isUnchangedSince(core.returnedLateAt)
+                && vm.presence.isUnchangedSince(core.returnedLateAt())
                 && !record.spec().isUnleased()
                 && DefinitionPath.isEarlier(guest.definition(), record.spec().definition());
     }
@@ -199,7 +200,7 @@ final class OutsideActs implements VmRule {
         if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
             vm.presence.explained();
         }
-        if (core.isPlacedHere(seen) && !vm.hasSession && !held.hasStopped(vm, seen)) {
+        if (core.isPlacedHere(seen) && !vm.hasSession() && !held.hasStopped(vm, seen)) {
             ReportedCrashes.observe(core, vm, record);
             observeJob(vm, record);
             if (record.has(Kind.SAVED) && vm.suspension.isSavedByOthers()) {
@@ -223,7 +224,8 @@ final class OutsideActs implements VmRule {
     private Answer byPhase(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
         Phase phase = record.phase();
-        if (vm.hasSession || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
+        if (vm.hasSession()
+                || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
             return Answer.NONE;
         } else if (core.isPlacedHere(seen)) {
             return asOwner(vm, record, held.hasStopped(vm, seen));
@@ -286,12 +288,12 @@ final class OutsideActs implements VmRule {
     }
 
     private Answer awaitJob(TrackedVm vm, VmRecord record) {
-        Instant crashIsSureAt = vm.ownership().crashIsSureAt;
-        if (!vm.isBusyOnHost() || !core.now.isBefore(crashIsSureAt)) {
+        Instant crashIsSureAt = vm.ownership().crashIsSureAt();
+        if (!vm.isBusyOnHost() || !core.now().isBefore(crashIsSureAt)) {
             return Answer.NONE;
         }
         boolean isUrgent = record.stopRequest()
-                .filter(request -> request.isUrgent() || core.isHostLeaving)
+                .filter(request -> request.isUrgent() || core.isHostLeaving())
                 .isPresent();
         return isUrgent || record.storageMove().isPresent()
                 ? Answer.notYet(Wait.Reason.HOST_JOB, crashIsSureAt)
@@ -315,9 +317,9 @@ final class OutsideActs implements VmRule {
     private void observeJob(TrackedVm vm, VmRecord record) {
         OwnershipState state = vm.ownership();
         if (!vm.isBusyOnHost() || !vm.is(GuestState.OFF) || vm.local().isShutDown() || !Duties.isToRun(record)) {
-            state.crashIsSureAt = Instant.MAX;
-        } else if (!vm.memory.startable()) {
-            state.crashIsSureAt = TimeOrder.earlier(state.crashIsSureAt, core.in(LEAVES_WITHIN));
+            state.crashRuledOut();
+        } else if (!vm.memory().startable()) {
+            state.crashSuspected(core.in(LEAVES_WITHIN));
         }
     }
 

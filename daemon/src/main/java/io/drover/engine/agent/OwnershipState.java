@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.model.BackOff;
+import io.drover.model.TimeOrder;
 import io.drover.model.vm.DefinitionImport;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,18 +15,16 @@ final class OwnershipState {
     record DefinitionCopy(String source, String target) {}
 
     /** The VM's current problem on this node, for people; empty if it has none. */
-    String trouble = "";
+    private String trouble = "";
 
     /** The import that was requested last; null if there was none. */
-    @Nullable
-    DefinitionImport requestedImport;
+    private @Nullable DefinitionImport requestedImport;
 
     /** The copy that the next start may import once the record names it; null if that start must make one first. */
-    @Nullable
-    DefinitionCopy copy;
+    private @Nullable DefinitionCopy copy;
 
     /** The copy has had its one {@link GuestCall.Kind#PREPARE_IMPORT}. */
-    boolean isPreparationTried;
+    private boolean isPreparationTried;
 
     final ClosingAttempts closing = new ClosingAttempts();
 
@@ -34,7 +33,7 @@ final class OwnershipState {
     final DefinitionSearch search = new DefinitionSearch();
 
     /** Until when the coordinator's order holds to move the configuration away from another host's registration. */
-    Instant separationWantedUntil = Instant.MIN;
+    private Instant separationWantedUntil = Instant.MIN;
 
     final Repetition separations = new Repetition(new BackOff(Duration.ofMinutes(1), Duration.ofHours(6)));
     final Repetition tidying = new Repetition(new BackOff(Duration.ofSeconds(20), Duration.ofHours(6)));
@@ -43,21 +42,130 @@ final class OwnershipState {
     final List<Instant> unrecordedRestarts = new ArrayList<>();
 
     /** When a crash was noticed that {@link ReportedCrashes} have yet to deal with; null if there is none. */
-    @Nullable
-    Instant crashedAt;
+    private @Nullable Instant crashedAt;
 
     /** When a guest that went off during a job counts as crashed; {@link Instant#MAX} if there is none. */
-    Instant crashIsSureAt = Instant.MAX;
+    private Instant crashIsSureAt = Instant.MAX;
 
     /** Since when another host is to hand over the guest's saved memory; {@link Instant#MAX} if none was. */
-    Instant awaitsMemorySince = Instant.MAX;
+    private Instant awaitsMemorySince = Instant.MAX;
 
     /** The guest is saved on request, and the wait for its handover has begun. */
-    boolean isSaveSeen;
+    private boolean isSaveSeen;
 
     /** A paused guest has been resumed once, so that it could shut down. */
-    boolean isResumedToShutDown;
+    private boolean isResumedToShutDown;
 
     /** The guest has been registered here, so the registration is not stale. */
-    boolean isRegisteredAnew;
+    private boolean isRegisteredAnew;
+
+    void troubleEnded() {
+        trouble = "";
+    }
+
+    void ranInto(String problem) {
+        trouble = problem;
+    }
+
+    /** Forgets the copy, which serves one start only. */
+    void startEnded() {
+        copy = null;
+    }
+
+    void definitionCopied(String source, String target) {
+        copy = new DefinitionCopy(source, target);
+    }
+
+    void resumeRequested(boolean isToShutDown) {
+        isResumedToShutDown = isToShutDown;
+    }
+
+    void importRequested(DefinitionImport request) {
+        requestedImport = request;
+    }
+
+    void crashNoticed(Instant now) {
+        crashedAt = now;
+    }
+
+    void crashDealtWith() {
+        crashedAt = null;
+    }
+
+    void preparationTried() {
+        isPreparationTried = true;
+    }
+
+    void guestRegistered() {
+        isRegisteredAnew = true;
+    }
+
+    void saveObserved(boolean isSavedToLeave) {
+        isSaveSeen = isSavedToLeave;
+    }
+
+    /** Notes that the start waits for saved memory from another host. The first such moment counts. */
+    void memoryAwaited(Instant now) {
+        awaitsMemorySince = TimeOrder.earlier(awaitsMemorySince, now);
+    }
+
+    /** Notes that the guest is off during a job. The earliest deadline counts. */
+    void crashSuspected(Instant sureAt) {
+        crashIsSureAt = TimeOrder.earlier(crashIsSureAt, sureAt);
+    }
+
+    void crashRuledOut() {
+        crashIsSureAt = Instant.MAX;
+    }
+
+    void separationOrdered(Instant until) {
+        separationWantedUntil = until;
+    }
+
+    String trouble() {
+        return trouble;
+    }
+
+    @Nullable
+    DefinitionImport requestedImport() {
+        return requestedImport;
+    }
+
+    @Nullable
+    DefinitionCopy copy() {
+        return copy;
+    }
+
+    boolean isPreparationTried() {
+        return isPreparationTried;
+    }
+
+    Instant separationWantedUntil() {
+        return separationWantedUntil;
+    }
+
+    @Nullable
+    Instant crashedAt() {
+        return crashedAt;
+    }
+
+    Instant crashIsSureAt() {
+        return crashIsSureAt;
+    }
+
+    Instant awaitsMemorySince() {
+        return awaitsMemorySince;
+    }
+
+    boolean isSaveSeen() {
+        return isSaveSeen;
+    }
+
+    boolean isResumedToShutDown() {
+        return isResumedToShutDown;
+    }
+
+    boolean isRegisteredAnew() {
+        return isRegisteredAnew;
+    }
 }

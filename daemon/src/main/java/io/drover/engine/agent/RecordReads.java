@@ -22,8 +22,8 @@ final class RecordReads {
 
     /** Applies the node's assignments. */
     void follow(Assignments assignments) {
-        boolean isFirst = !core.isFollowing;
-        core.isFollowing = true;
+        boolean isFirst = !core.isFollowing();
+        core.assignmentsRead();
         assignments.byVm().forEach((id, assignment) -> {
             TrackedVm vm = core.tracked(id);
             boolean isNew = !vm.known.isAssigned();
@@ -66,7 +66,7 @@ final class RecordReads {
 
     private void begin(TrackedVm vm) {
         long id = core.nextId();
-        vm.reading.begin(id, core.now);
+        vm.reading.begin(id, core.now());
         core.decide(new NodeDecision.ReadRecord(vm.id, id));
     }
 
@@ -95,7 +95,7 @@ final class RecordReads {
     /** See {@link UnrecordedRestarts}. */
     private void noteFailure(TrackedVm vm) {
         if (vm.is(GuestState.OFF)) {
-            vm.hasReadFailed = true;
+            vm.readFailed();
             core.changed(vm);
         }
     }
@@ -103,13 +103,15 @@ final class RecordReads {
     private void accept(TrackedVm vm, long id, Optional<SeenVm> found) {
         if (found.isPresent()) {
             keep(vm, found.get(), id);
-            if (vm.hasSession) {
+            if (vm.hasSession()) {
                 core.decide(new NodeDecision.HintMigration(vm.id));
             }
         } else if (vm.known.isRemoved() || isToBeLetGo(vm)) {
             vm.known.removed(id);
         } else {
-            vm.isToBeAnnounced |= vm.known.isUnknown() && vm.isNewcomer() && !clustered.isExpected(vm.id);
+            if (vm.known.isUnknown() && vm.isNewcomer() && !clustered.isExpected(vm.id)) {
+                vm.foundToBeNew();
+            }
             clustered.hasNoRecord(vm);
         }
     }
@@ -121,7 +123,7 @@ final class RecordReads {
                 && core.isPlacedHere(last)
                 && Duties.isToRun(last.record())
                 && !last.record().has(OutsideAct.Kind.SAVED)
-                && !vm.hasSession
+                && !vm.hasSession()
                 && core.lease.isMarked()
                 && (vm.is(GuestState.PAUSED) || vm.is(GuestState.SAVED) || vm.pending.isCalling());
     }
@@ -161,7 +163,7 @@ final class RecordReads {
 
     /** Repeats a read that has timed out, or starts one that is due. */
     void tick(TrackedVm vm) {
-        if (!core.now.isBefore(vm.reading.dueAt())) {
+        if (!core.now().isBefore(vm.reading.dueAt())) {
             if (vm.reading.isUnderWay()) {
                 noteFailure(vm);
             }

@@ -29,7 +29,7 @@ final class RecordUpdates implements VmRule {
 
     private Answer pendingShutdown(TrackedVm vm, SeenVm seen) {
         return vm.is(GuestState.RUNNING) && core.isPlacedHere(seen)
-                ? vm.cancelledShutdown.decide(seen.record(), vm.shutdown.isUnderWay(), core.now)
+                ? vm.cancelledShutdown.decide(seen.record(), vm.shutdown.isUnderWay(), core.now())
                 : Answer.NONE;
     }
 

@@ -21,14 +21,14 @@ final class Recoveries {
     /** Starts sending a guest, at most once per attempt. */
     void send(TrackedVm vm, SeenVm seen, Phase.Migrating migration) {
         LocalGuest.Attempt attempt = new LocalGuest.Attempt(migration.operation(), migration.attempt());
-        vm.memory = vm.memory.withSeen(attempt);
-        vm.attempt.meet(attempt, core.now);
+        vm.sendConsidered(attempt);
+        vm.attempt.meet(attempt, core.now());
         // After an agent restart mid-migration, there is no way to tell whether this attempt had begun.
         if (!vm.attempt.isNew()) {
             core.changed(vm);
             return;
         }
-        vm.hasSession = true;
+        vm.sessionBegan();
         core.decide(new NodeDecision.BeginSend(seen));
     }
 
@@ -52,7 +52,7 @@ final class Recoveries {
                 }
                 actions.recover(vm, seen, write);
             }
-            default -> vm.isEvaluatedAtEachPoll = true;
+            default -> vm.recoveryWaits();
         }
     }
 
@@ -67,7 +67,7 @@ final class Recoveries {
         if (seen.record().phase() instanceof Phase.Migrating migrating) {
             LocalGuest.Attempt attempt = new LocalGuest.Attempt(migrating.operation(), migrating.attempt());
             if (!vm.attempt.is(attempt)) {
-                vm.attempt.meet(attempt, core.now);
+                vm.attempt.meet(attempt, core.now());
                 if (!vm.attempt.isNew()) {
                     core.decide(new NodeDecision.VoidAttempt(vm.id, migrating.operation(), migrating.attempt()));
                 }
@@ -75,7 +75,7 @@ final class Recoveries {
             isNew = vm.attempt.isNew();
             hasDestroyed = vm.attempt.hasDestroyed();
             boolean isInVain = vm.isOff() && vm.attempt.hasLostSource();
-            waited = isInVain ? Recovery.OFFER_TIMEOUT : Duration.between(vm.attempt.since(), core.now);
+            waited = isInVain ? Recovery.OFFER_TIMEOUT : Duration.between(vm.attempt.since(), core.now());
         }
         return new Recovery.Situation(
                 vm.state(), vm.guest() != null && vm.guest().isSending(), isNew, waited, core.isAtomic, hasDestroyed);

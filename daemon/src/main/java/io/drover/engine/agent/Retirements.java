@@ -24,7 +24,7 @@ final class Retirements implements VmRule {
 
     @Override
     public void observe(TrackedVm vm, SeenVm seen) {
-        vm.retirementAlarm.observe(vm.identity.hasRetired(), core.now);
+        vm.retirementAlarm.observe(vm.identity.hasRetired(), core.now());
         if (!vm.identity.hasRetired()) {
             vm.retirement.reset();
         }
@@ -34,8 +34,8 @@ final class Retirements implements VmRule {
     public Answer decide(TrackedVm vm, SeenVm seen) {
         // Restored records may name a definition that has been replaced since.
         if (!core.hasRegistrations
-                || core.settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE
-                || vm.hasSession) {
+                || core.settings().failover().mode() == FailoverPolicy.Mode.SAFE_MODE
+                || vm.hasSession()) {
             return Answer.NONE;
         }
         VmRecord record = seen.record();
@@ -52,7 +52,7 @@ final class Retirements implements VmRule {
                         && record.phase().nodes().contains(core.self))) {
             return Answer.NONE;
         }
-        if (core.now.isBefore(vm.retirement.dueAt())) {
+        if (core.now().isBefore(vm.retirement.dueAt())) {
             return Answer.notYet(Wait.Reason.NEXT_ATTEMPT, vm.retirement.dueAt());
         }
         if (waitsForAHost(record) && core.vms.values().stream().noneMatch(Retirements::needsTheService)) {
@@ -73,12 +73,12 @@ final class Retirements implements VmRule {
                 && !record.spec().isWatched()
                 && mayComeHere
                 && record.spec().mayRunOn(core.self)
-                && !core.isHostLeaving;
+                && !core.isHostLeaving();
     }
 
     /** Hyper-V does not list a VM as busy while it is being received or imported. */
     private static boolean needsTheService(TrackedVm vm) {
-        return vm.hasSession || vm.pending.isStarting();
+        return vm.hasSession() || vm.pending.isStarting();
     }
 
     /** Returns whether the VM should run, and the placement for which its definition was copied has ended. */

@@ -24,7 +24,7 @@ final class SavedStates implements VmRule {
     @Override
     public Answer decide(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
-        if (!core.isPlacedHere(seen) || vm.hasSession || record.has(OutsideAct.Kind.SAVED)) {
+        if (!core.isPlacedHere(seen) || vm.hasSession() || record.has(OutsideAct.Kind.SAVED)) {
             return Answer.NONE;
         }
         SavedState known = record.savedState();
@@ -52,8 +52,11 @@ final class SavedStates implements VmRule {
                 && core.isFailoverEnabled();
         if (mayLeave && known.isByDrover() && !known.refusedBy().contains(core.self)) {
             // It must not wait for this host, as a VM does that a drain has shut down.
-            return core.duties.heldUp(
-                    noted.withDrainedFrom(record.drainedFrom().filter(node -> !node.equals(core.self))), why, core.now);
+            return core.duties()
+                    .heldUp(
+                            noted.withDrainedFrom(record.drainedFrom().filter(node -> !node.equals(core.self))),
+                            why,
+                            core.now());
         }
         return new Duty.Store(
                 noted.withFailure(new VmFailure(core.recordTime(), core.self, why, record.generation(), true)), why);

@@ -59,12 +59,12 @@ final class SelfFencing {
 
     /** Updates what is known of the guest's pause. This needs neither its record nor a current poll. */
     void observe(TrackedVm vm) {
-        vm.suspension.observeSavable(vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED), core.now);
+        vm.suspension.observeSavable(vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED), core.now());
         held.noteLatePause(vm);
         if (mayRun(vm)) {
             vm.escalation.end();
         } else if (!vm.is(GuestState.RUNNING) && !isPausedByMigration(vm)) {
-            if (core.lease.hasEnded(core.now)) {
+            if (core.lease.hasEnded(core.now())) {
                 vm.escalation.stands();
             } else {
                 vm.escalation.end();
@@ -81,13 +81,13 @@ final class SelfFencing {
         } else if (isPausedByMigration(vm)) {
             return pauseUnless(vm.pending.isCalling(), vm);
         }
-        return vm.is(GuestState.PAUSED) && core.lease.hasGivenUp(core.now) && !core.hasReturnedLate
+        return vm.is(GuestState.PAUSED) && core.lease.hasGivenUp(core.now()) && !core.hasReturnedLate()
                 ? save(vm)
                 : Answer.NONE;
     }
 
     private boolean mayRun(TrackedVm vm) {
-        return clustered.isOfOthers(vm) || core.lease.mayExecute(core.now);
+        return clustered.isOfOthers(vm) || core.lease.mayExecute(core.now());
     }
 
     /** Paused for a migration's final copy, the guest would resume by itself if that failed. */
@@ -100,10 +100,10 @@ final class SelfFencing {
         boolean mayBeOwn = vm.record() == null
                 || (vm.record().record().phase() instanceof Phase.Placed placed
                         && placed.owner().equals(core.self));
-        if (!mayBeOwn || vm.hasSession || vm.pending.isCalling() || vm.is(Vitals.STALLED) || core.isBlind(vm)) {
+        if (!mayBeOwn || vm.hasSession() || vm.pending.isCalling() || vm.is(Vitals.STALLED) || core.isBlind(vm)) {
             return Answer.NONE;
         }
-        return core.now.isBefore(vm.suspension.nextSaveAt())
+        return core.now().isBefore(vm.suspension.nextSaveAt())
                 ? Answer.notYet(Wait.Reason.TIME_TO_SAVE, vm.suspension.nextSaveAt())
                 : Answer.of(GuestCall.of(GuestCall.Kind.SAVE_FOR_LEASE));
     }
@@ -124,7 +124,7 @@ final class SelfFencing {
     }
 
     private Stage stageOf(TrackedVm vm, boolean isCalling) {
-        if (!core.lease.hasEnded(core.now)) {
+        if (!core.lease.hasEnded(core.now())) {
             return Stage.EXPIRING;
         } else if (hasTimeToPause(vm)) {
             return Stage.GRACE;
@@ -136,11 +136,11 @@ final class SelfFencing {
 
     private boolean mayPauseLate(TrackedVm vm) {
         SeenVm seen = vm.record();
-        return core.hasReturnedLate && (seen == null || !core.isElsewhere(seen));
+        return core.hasReturnedLate() && (seen == null || !core.isElsewhere(seen));
     }
 
     private boolean hasTimeToPause(TrackedVm vm) {
-        return core.now.isBefore(vm.escalation.graceUntil())
+        return core.now().isBefore(vm.escalation.graceUntil())
                 && (core.lease.isYetToCome() || !vm.escalation.hasFailedPause());
     }
 
@@ -149,7 +149,7 @@ final class SelfFencing {
     }
 
     private Answer pauseUnless(boolean isHindered, TrackedVm vm, UnaryOperator<Duty.SelfFence> further) {
-        boolean isEarly = !isHindered && core.now.isBefore(vm.escalation.nextTryAt());
+        boolean isEarly = !isHindered && core.now().isBefore(vm.escalation.nextTryAt());
         Answer wait = isEarly ? Answer.notYet(Wait.Reason.NEXT_ATTEMPT, vm.escalation.nextTryAt()) : Answer.NONE;
         Duty.SelfFence duty = isHindered || isEarly ? Duty.SelfFence.WAIT : Duty.SelfFence.PAUSE;
         return wait.or(() -> Answer.of(further.apply(duty)));
@@ -165,7 +165,7 @@ final class SelfFencing {
         }
         if (duty.pauses()) {
             core.markHold();
-            vm.escalation.pauseBegins(core.lease.hasEnded(core.now) ? core.in(graceOf(vm)) : core.now);
+            vm.escalation.pauseBegins(core.lease.hasEnded(core.now()) ? core.in(graceOf(vm)) : core.now());
             actions.call(vm, GuestCall.of(GuestCall.Kind.PAUSE_FOR_LEASE));
         }
     }
@@ -178,7 +178,7 @@ final class SelfFencing {
             return LATE_PAUSE;
         }
         // An agent that has started without quorum may not have read the settings.
-        Duration usual = TimeOrder.longer(core.settings.lease().pauseBefore(), core.lease.inheritedTimeToPause());
+        Duration usual = TimeOrder.longer(core.settings().lease().pauseBefore(), core.lease.inheritedTimeToPause());
         return TimeOrder.longer(WatchdogRules.SECOND_PAUSE, usual);
     }
 }

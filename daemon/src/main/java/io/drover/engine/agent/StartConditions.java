@@ -30,15 +30,15 @@ record StartConditions(
         }
         Instant retryAt = vm.ownership()
                 .startRetry
-                .dueAt(call, record, core.self, core.settings.failover().restartWindow(), core.clock);
-        return core.now.isBefore(retryAt) ? Answer.waitFor(Wait.Reason.NEXT_ATTEMPT, retryAt) : Answer.NONE;
+                .dueAt(call, record, core.self, core.settings().failover().restartWindow(), core.clock());
+        return core.now().isBefore(retryAt) ? Answer.waitFor(Wait.Reason.NEXT_ATTEMPT, retryAt) : Answer.NONE;
     }
 
     /** The claim waits too, so that the VM takes no start slot meanwhile. */
     private Answer afterBoot(TrackedVm vm, SeenVm seen, Duty duty) {
         boolean starts = (duty instanceof GuestCall call && call.isStart()) || isStartOfAssigned(vm, seen, duty);
-        Instant startAt = vm.bootOrder.startAt(seen.record(), core.bootedAt);
-        return starts && !vm.hasRun && core.now.isBefore(startAt)
+        Instant startAt = vm.bootOrder.startAt(seen.record(), core.bootedAt());
+        return starts && !vm.hasRun() && core.now().isBefore(startAt)
                 ? Answer.waitFor(Wait.Reason.START_DELAY, startAt)
                 : Answer.NONE;
     }

@@ -47,12 +47,12 @@ final class StartObstacles {
         }
         vm.gate.close();
         String detailed = awaited.get() + " (" + text + ")";
-        vm.ownership().trouble = "waiting for " + detailed;
+        vm.ownership().ranInto("waiting for " + detailed);
         // A copy has no time limit, so only its progress shows that the wait will end.
-        vm.memory = vm.memory.withNotBefore(core.in(vm.startWait.failed(
+        vm.nextAttemptAt(core.in(vm.startWait.failed(
                 kind == FailureKind.COPYING ? detailed : awaited.get(), kind == FailureKind.STORAGE_LOCKED)));
         if (kind == FailureKind.HOST_SILENT) {
-            vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
+            vm.startMayComeLate(core.in(Timeouts.LATE_EFFECT));
         }
         return true;
     }
@@ -95,7 +95,7 @@ final class StartObstacles {
         boolean isLocked = kind == FailureKind.STORAGE_LOCKED || kind == FailureKind.IMPORT_FAILED;
         boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
         boolean mayBeStale = isRegistered
-                && !(vm.ownership().isRegisteredAnew && deadHost(vm, kind).isPresent());
+                && !(vm.ownership().isRegisteredAnew() && deadHost(vm, kind).isPresent());
         // Hyper-V may refuse to hand over a saved state that this host cannot restore either.
         boolean mayNeverArrive = vm.record() != null
                 && !vm.record().record().savedState().refusedBy().isEmpty()

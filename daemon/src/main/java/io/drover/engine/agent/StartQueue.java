@@ -67,7 +67,8 @@ final class StartQueue {
 
     /** Returns whether a VM in a slot is being imported. Work that can wait then leaves the host and the share to it. */
     boolean isImporting() {
-        return starting.keySet().stream().anyMatch(vm -> isInStartCall(vm) && vm.ownership().copy != null);
+        return starting.keySet().stream()
+                .anyMatch(vm -> isInStartCall(vm) && vm.ownership().copy() != null);
     }
 
     /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */
@@ -91,20 +92,20 @@ final class StartQueue {
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(this::leaveQueue);
-        int free = core.settings.failover().startsPerNode() - starting.size();
+        int free = core.settings().failover().startsPerNode() - starting.size();
         unread = free > 0 ? stillUnread() : null;
         if (unread != null) {
             return;
         }
         for (TrackedVm vm : firstWaiting(free, any -> true)) {
             leaveQueue(vm);
-            starting.put(vm, core.now);
+            starting.put(vm, core.now());
         }
         // The slots' own files come first.
         long prepared =
                 starting.keySet().stream().filter(StartQueue::isInStartCall).count();
         for (TrackedVm vm : firstWaiting(prepared - next.size(), each -> !isNext(each))) {
-            next.put(vm, core.now);
+            next.put(vm, core.now());
             core.changed(vm);
         }
     }
@@ -129,7 +130,7 @@ final class StartQueue {
     }
 
     private boolean hasTimedOut(Instant since) {
-        return !core.now.isBefore(since.plus(FailoverPolicy.START_TIMEOUT));
+        return !core.now().isBefore(since.plus(FailoverPolicy.START_TIMEOUT));
     }
 
     /** VMs that are given together are read by name, so the first answers must not take all slots. */
@@ -139,7 +140,7 @@ final class StartQueue {
                 : new Unread(
                         core.vms.values().stream().filter(StartQueue::isUnread).toList(), core.in(READS));
         boolean awaits =
-                core.now.isBefore(awaited.until()) && awaited.vms().stream().anyMatch(StartQueue::isUnread);
+                core.now().isBefore(awaited.until()) && awaited.vms().stream().anyMatch(StartQueue::isUnread);
         return awaits ? awaited : null;
     }
 
@@ -155,7 +156,7 @@ final class StartQueue {
         VmRecord record = seen.record();
         boolean hasFailed = record.failures().stream()
                 .anyMatch(failure ->
-                        !failure.isFailover() && !core.clock.own(failure.at()).isBefore(since));
+                        !failure.isFailover() && !core.clock().own(failure.at()).isBefore(since));
         return hasFailed || !(isAssignedHere(vm) || (core.isPlacedHere(seen) && Duties.isToRun(record)));
     }
 

@@ -51,7 +51,7 @@ final class Surveys {
     }
 
     void start() {
-        changedAt = core.now;
+        changedAt = core.now();
         if (core.hasRegistrations) {
             ask();
         }
@@ -88,7 +88,7 @@ final class Surveys {
             return;
         }
         asked = 0;
-        lastAt = core.now;
+        lastAt = core.now();
         dueAt = core.in(EVERY);
         survey.ifPresent(found -> {
             boolean isFirst = answered == 0;
@@ -103,8 +103,8 @@ final class Surveys {
                 if (isFirst && vm.record() != null && vm.identity.compareWithRecord()) {
                     core.touch(vm); // The next poll tells the two apart.
                 }
-                vm.definition =
-                        vm.guest() == null ? null : byIdentifier.get(vm.guest().hypervisorId());
+                vm.surveyed(
+                        vm.guest() == null ? null : byIdentifier.get(vm.guest().hypervisorId()));
                 core.changed(vm);
             }
             if (!found.wantsAnother() && isIdle()) {
@@ -115,7 +115,7 @@ final class Surveys {
 
     /** What a host could not read, it is asked for again soon. */
     private boolean isIdle() {
-        return core.now.isAfter(changedAt.plus(WHILE_IDLE))
+        return core.now().isAfter(changedAt.plus(WHILE_IDLE))
                 && abilities.unread().isEmpty()
                 && core.vms.values().stream()
                         .map(TrackedVm::guest)
@@ -124,7 +124,7 @@ final class Surveys {
 
     /** Notes that something else has found a change: a guest has come or gone, changed its state or lost its heartbeat. */
     void hostChanged() {
-        changedAt = core.now;
+        changedAt = core.now();
         bringForward(EVERY);
     }
 
@@ -135,7 +135,7 @@ final class Surveys {
 
     /** Returns a guest's definition if it is current. */
     Optional<HostedVm> of(TrackedVm vm) {
-        return Optional.ofNullable(vm.definition)
+        return Optional.ofNullable(vm.definition())
                 .filter(found -> isCurrent(vm)
                         && vm.guest() != null
                         && found.definition().equalsIgnoreCase(vm.guest().definition()));
@@ -152,7 +152,7 @@ final class Surveys {
 
     private void bringForward(Duration pause) {
         if (asked == 0 && answered != 0) {
-            dueAt = TimeOrder.earlier(dueAt, TimeOrder.later(core.now, lastAt.plus(pause)));
+            dueAt = TimeOrder.earlier(dueAt, TimeOrder.later(core.now(), lastAt.plus(pause)));
         }
     }
 
@@ -165,7 +165,7 @@ final class Surveys {
     }
 
     void tick() {
-        if (!core.now.isBefore(dueAt)) {
+        if (!core.now().isBefore(dueAt)) {
             ask();
         }
     }

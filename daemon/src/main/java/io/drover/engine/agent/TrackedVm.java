@@ -32,7 +32,7 @@ final class TrackedVm {
     final Confirmation confirmation = new Confirmation();
 
     /** Whether a read has failed since the last evaluation, while the guest was off. */
-    boolean hasReadFailed;
+    private boolean hasReadFailed;
 
     // ---- its guest
     final Presence presence = new Presence();
@@ -49,7 +49,7 @@ final class TrackedVm {
 
     // ---- its moves
     /** Whether a migration session sends or receives the guest. While one does, no duty touches the guest. */
-    boolean hasSession;
+    private boolean hasSession;
 
     final KnownAttempt attempt = new KnownAttempt();
     final HandOverProgress handOver = new HandOverProgress();
@@ -63,11 +63,10 @@ final class TrackedVm {
     final CancelledShutdown cancelledShutdown = new CancelledShutdown();
 
     /** What {@link Duties} needs to know of earlier starts and migrations. {@link #local} adds the present. */
-    LocalGuest memory = LocalGuest.UNKNOWN;
+    private LocalGuest memory = LocalGuest.UNKNOWN;
 
     /** What the last survey said about the guest. */
-    @Nullable
-    HostedVm definition;
+    private @Nullable HostedVm definition;
 
     /** When the VM must be evaluated again. */
     private Instant evaluateAt = Instant.MAX;
@@ -75,34 +74,34 @@ final class TrackedVm {
     private final List<Wait> waits = new ArrayList<>();
 
     /** A recovery is waiting, so even a poll that shows no change has the VM evaluated. */
-    boolean isEvaluatedAtEachPoll;
+    private boolean isEvaluatedAtEachPoll;
 
     /** Whether it is a newcomer that has not been told of yet. */
-    boolean isToBeAnnounced;
+    private boolean isToBeAnnounced;
 
     /** Whether the guest was the VM itself when the cluster last had it. See {@link LettingGo}. */
-    boolean wasLastHere;
+    private boolean wasLastHere;
 
     /** The former values that the VM's record had last. They outlast the record. See {@link LettingGo}. */
-    BootValues formerValues = BootValues.NONE;
+    private BootValues formerValues = BootValues.NONE;
 
     final BootOrder bootOrder = new BootOrder();
 
     final Repetition lettingGo = new Repetition(new BackOff(Duration.ofSeconds(5), Duration.ofHours(1)));
 
     /** Whether this core has started the guest, or seen it run. */
-    boolean hasRun;
+    private boolean hasRun;
 
     /** The core's last id when the VM was last running, assigned or cleared to start here; 0 if it never was. See {@link CopyCheck}. */
-    long lastActiveId;
+    private long lastActiveId;
 
     /** Until when a start that the hypervisor has not answered may still take effect. */
-    Instant unansweredStartUntil = Instant.MIN;
+    private Instant unansweredStartUntil = Instant.MIN;
 
     private OwnershipState ownership = new OwnershipState();
 
     /** {@link GuestStatus#lastCrash} at the last poll. A status that a call has changed does not have it. */
-    long lastCrash;
+    private long lastCrash;
 
     TrackedVm(VmId id) {
         this.id = id;
@@ -126,8 +125,7 @@ final class TrackedVm {
 
     /** Notes that a current poll shows the guest running, which ends all that belongs to its start. */
     void runs(VmSpec spec, Instant now) {
-        hasRun = true;
-        memory = memory.withStartable(false);
+        started();
         gate.close();
         reset.guestRuns();
         ownership.startRetry.reset();
@@ -274,5 +272,142 @@ final class TrackedVm {
     /** Returns the VM's next deadline. */
     Instant dueAt() {
         return TimeOrder.earlier(evaluateAt, TimeOrder.earlier(reading.dueAt(), pending.dueAt()));
+    }
+
+    /** Notes that the guest has started, so that its next stop counts as a failure unless it is excused. */
+    void started() {
+        hasRun = true;
+        memory = memory.withStartable(false);
+    }
+
+    /** Notes that the guest is off, or will be, for a known reason. Its next start does not count as a failure. */
+    void stopExcused() {
+        memory = memory.withStartable(true);
+    }
+
+    /** Sets the earliest time for the next attempt, after a call has failed or its obstacle has gone. */
+    void nextAttemptAt(Instant time) {
+        memory = memory.withNotBefore(time);
+    }
+
+    /** Notes until when a failed or abandoned start may still take effect. */
+    void startMayComeLate(Instant until) {
+        memory = memory.withLateStart(until);
+    }
+
+    /** Notes an attempt to migrate the guest, so that the attempt is not begun again. */
+    void sendConsidered(LocalGuest.Attempt considered) {
+        memory = memory.withSeen(considered);
+    }
+
+    void startUnanswered(Instant now) {
+        unansweredStartUntil = now.plus(Timeouts.LATE_EFFECT);
+    }
+
+    /** Forgets the earlier starts of a guest that has no record. If this host still listed the guest, it was last here. */
+    void foundUnmanaged(boolean wasListedHere) {
+        wasLastHere |= wasListedHere;
+        memory = LocalGuest.UNKNOWN;
+    }
+
+    void wasActiveAt(long lastId) {
+        lastActiveId = lastId;
+    }
+
+    /** Keeps what {@link LettingGo} needs to know once the record is gone. */
+    void seenManaged(boolean isHere, BootValues former) {
+        wasLastHere = isHere;
+        formerValues = former;
+    }
+
+    void sessionBegan() {
+        hasSession = true;
+    }
+
+    void sessionEnded() {
+        hasSession = false;
+    }
+
+    void announced() {
+        isToBeAnnounced = false;
+    }
+
+    void foundToBeNew() {
+        isToBeAnnounced = true;
+    }
+
+    void readFailed() {
+        hasReadFailed = true;
+    }
+
+    /** Forgets what holds for one evaluation only. */
+    void evaluated() {
+        confirmation.evaluated();
+        hasReadFailed = false;
+    }
+
+    void recoveryWaits() {
+        isEvaluatedAtEachPoll = true;
+    }
+
+    void recoveryReconsidered() {
+        isEvaluatedAtEachPoll = false;
+    }
+
+    void crashesSeen(GuestStatus polled) {
+        lastCrash = polled.lastCrash();
+    }
+
+    void surveyed(@Nullable HostedVm found) {
+        definition = found;
+    }
+
+    boolean hasReadFailed() {
+        return hasReadFailed;
+    }
+
+    boolean hasSession() {
+        return hasSession;
+    }
+
+    LocalGuest memory() {
+        return memory;
+    }
+
+    @Nullable
+    HostedVm definition() {
+        return definition;
+    }
+
+    boolean isEvaluatedAtEachPoll() {
+        return isEvaluatedAtEachPoll;
+    }
+
+    boolean isToBeAnnounced() {
+        return isToBeAnnounced;
+    }
+
+    boolean wasLastHere() {
+        return wasLastHere;
+    }
+
+    BootValues formerValues() {
+        return formerValues;
+    }
+
+    boolean hasRun() {
+        return hasRun;
+    }
+
+    long lastActiveId() {
+        return lastActiveId;
+    }
+
+    Instant unansweredStartUntil() {
+        return unansweredStartUntil;
+    }
+
+    long lastCrash() {
+        return lastCrash;
     }
 }

@@ -33,7 +33,7 @@ final class UnhealthyGuests implements VmRule {
 
     @Override
     public Answer decide(TrackedVm vm, SeenVm seen) {
-        if (vm.hasSession || seen.record().spec().isWatched()) {
+        if (vm.hasSession() || seen.record().spec().isWatched()) {
             return Answer.NONE;
         }
         boolean isWanted = core.isPlacedHere(seen) && Duties.isToRun(seen.record());
@@ -47,7 +47,7 @@ final class UnhealthyGuests implements VmRule {
         if (seen.record().phase() instanceof Phase.Assigned && !clustered.isOfOthers(vm)) {
             return Answer.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
         }
-        if (isWanted && core.now.isBefore(vm.retries.diskTryAt())) {
+        if (isWanted && core.now().isBefore(vm.retries.diskTryAt())) {
             return Answer.notYet(Wait.Reason.NEXT_ATTEMPT, vm.retries.diskTryAt());
         }
         return isWanted ? Answer.of(GuestCall.of(GuestCall.Kind.TRY_DISKS)) : Answer.NONE;

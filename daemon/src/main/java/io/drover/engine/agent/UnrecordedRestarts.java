@@ -21,13 +21,13 @@ final class UnrecordedRestarts {
 
     /** Returns whether a read has just failed, and the last known record has to serve for a guest that is off. */
     boolean applies(TrackedVm vm, SeenVm seen) {
-        return vm.hasReadFailed
+        return vm.hasReadFailed()
                 && core.isPlacedHere(seen)
                 && core.lease.mayBegin()
                 && core.lease.isFresh(vm.known.request())
                 && !vm.known.mayBeOutdatedByOwnWrite()
                 && !core.isBlind(vm)
-                && !core.isHostLeaving
+                && !core.isHostLeaving()
                 && !vm.pending.isBusy();
     }
 
@@ -48,7 +48,7 @@ final class UnrecordedRestarts {
     void begins(TrackedVm vm) {
         List<Instant> restarts = vm.ownership().unrecordedRestarts;
         restarts.removeIf(at -> !counts(at));
-        restarts.add(core.now);
+        restarts.add(core.now());
         core.tell(
                 Severity.WARNING,
                 EventKind.VM_CRASHED,
@@ -57,6 +57,6 @@ final class UnrecordedRestarts {
     }
 
     private boolean counts(Instant restart) {
-        return !restart.isBefore(core.now.minus(core.settings.failover().restartWindow()));
+        return !restart.isBefore(core.now().minus(core.settings().failover().restartWindow()));
     }
 }

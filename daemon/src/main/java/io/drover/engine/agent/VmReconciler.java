@@ -103,7 +103,7 @@ final class VmReconciler {
     /** Notes that another host has a registration of the VM. For a VM that is off, {@link LostDefinitions} searches instead. */
     void orderSeparation(TrackedVm vm) {
         vm.ownership().search.request(!vm.is(GuestState.RUNNING));
-        vm.ownership().separationWantedUntil = core.in(ORDER_HOLDS);
+        vm.ownership().separationOrdered(core.in(ORDER_HOLDS));
         core.changed(vm);
     }
 
@@ -115,8 +115,7 @@ final class VmReconciler {
     void evaluateChanged() {
         for (TrackedVm vm = core.nextChanged(); vm != null; vm = core.nextChanged()) {
             evaluate(vm);
-            vm.confirmation.evaluated();
-            vm.hasReadFailed = false;
+            vm.evaluated();
         }
     }
 
@@ -158,7 +157,7 @@ final class VmReconciler {
             removed.observe(vm);
             return;
         }
-        vm.isEvaluatedAtEachPoll = false;
+        vm.recoveryReconsidered();
         observeGuest(vm, seen);
         if (!untilNextAttempt(vm).isFinal()) {
             vm.gate.reconsider(seen.record().phase() instanceof Phase.Assigned
@@ -183,13 +182,13 @@ final class VmReconciler {
     private void observeGuest(TrackedVm vm, SeenVm seen) {
         copies.observe(vm, seen.record());
         vm.bootOrder.observe(seen.record(), core.self);
-        vm.cancelledShutdown.follow(seen.record(), core.isPlacedHere(seen), core.settings, core.now);
+        vm.cancelledShutdown.follow(seen.record(), core.isPlacedHere(seen), core.settings(), core.now());
         if (vm.is(GuestState.RUNNING)) {
-            vm.runs(seen.record().spec(), core.now);
+            vm.runs(seen.record().spec(), core.now());
             closing.guestRuns(vm);
 
-        } else if (vm.cancelledShutdown.isPossible(core.now)) {
-            vm.memory = vm.memory.withStartable(true);
+        } else if (vm.cancelledShutdown.isPossible(core.now())) {
+            vm.stopExcused();
         }
     }
 
@@ -210,7 +209,7 @@ final class VmReconciler {
         if (seen == null) {
             return new Decision(
                     untilCurrent(vm).or(() -> removed.decide(vm)).orWhileWaiting(() -> lettingGo.decide(vm)));
-        } else if (vm.hasReadFailed) {
+        } else if (vm.hasReadFailed()) {
             return new Decision(withoutRecords(vm, seen));
         }
         Answer wanted = untilCurrent(vm)
@@ -245,7 +244,7 @@ final class VmReconciler {
     }
 
     private Answer untilCurrent(TrackedVm vm) {
-        boolean isInformed = vm.known.isRemoved() || (vm.record() != null && core.isFollowing && core.hasSettings);
+        boolean isInformed = vm.known.isRemoved() || (vm.record() != null && core.isFollowing() && core.hasSettings());
         if (vm.pending.isBusy()) {
             return Answer.waitFor(Wait.Reason.OWN_ACTION);
         }
@@ -255,17 +254,17 @@ final class VmReconciler {
     }
 
     private Answer untilNextAttempt(TrackedVm vm) {
-        Instant notBefore = vm.memory.notBefore().orElse(Instant.MIN);
+        Instant notBefore = vm.memory().notBefore().orElse(Instant.MIN);
         // A VM is given back at once for a copy, which the next agent could not tell from the VM with moved files.
         boolean hasOnlyACopy = vm.guest() == null && vm.identity.copyReport().isPresent() && core.hasRegistrations;
-        return core.now.isBefore(notBefore) && !hasOnlyACopy
+        return core.now().isBefore(notBefore) && !hasOnlyACopy
                 ? Answer.waitFor(Wait.Reason.NEXT_ATTEMPT, notBefore)
                 : Answer.NONE;
     }
 
     private Answer untilSurelyOff(TrackedVm vm, Duty duty) {
         return duty instanceof Duty.Store store && core.releasesTooEarly(vm, store)
-                ? Answer.waitFor(Wait.Reason.LATE_START, core.offIsSureFrom)
+                ? Answer.waitFor(Wait.Reason.LATE_START, core.offIsSureFrom())
                 : Answer.NONE;
     }
 
@@ -276,7 +275,7 @@ final class VmReconciler {
         answer.duty().ifPresent(duty -> {
             if (StartConditions.isStart(duty)) {
                 vm.warmUp.starts();
-                if (vm.hasReadFailed) {
+                if (vm.hasReadFailed()) {
                     unrecorded.begins(vm);
                 }
             }
@@ -286,7 +285,7 @@ final class VmReconciler {
 
     /** Sees to it that a wait ends. */
     private void await(TrackedVm vm, Wait wait) {
-        vm.await(wait, core.now);
+        vm.await(wait, core.now());
         switch (wait.reason()) {
             case OWNER -> vm.reading.plan(core.in(OutsideActs.READ_EVERY));
             case START_SLOT -> starts.enqueue(vm);

@@ -38,7 +38,7 @@ final class WatchedRecords {
 
     private void begin(WatchedRecord subject, Reading reading) {
         long id = core.nextId();
-        reading.begin(id, core.now);
+        reading.begin(id, core.now());
         core.decide(new NodeDecision.Read(subject, id));
     }
 
@@ -74,7 +74,7 @@ final class WatchedRecords {
     /** Repetition reads that have timed out, and starts those that are due. */
     void tick() {
         reads.forEach((subject, reading) -> {
-            if (!core.now.isBefore(reading.dueAt())) {
+            if (!core.now().isBefore(reading.dueAt())) {
                 begin(subject, reading);
             }
         });

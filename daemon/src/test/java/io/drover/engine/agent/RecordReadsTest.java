@@ -34,7 +34,7 @@ class RecordReadsTest {
     private final TrackedVm vm = core.tracked(VM);
 
     RecordReadsTest() {
-        core.now = START;
+        core.eventArrivedAt(START);
         clustered.start(ProtectedGuests.named(VM));
     }
 
@@ -92,7 +92,7 @@ class RecordReadsTest {
     @Test
     void whatIsNotAnsweredOrFailsIsReadAgain() {
         readings.read(vm);
-        core.now = START.plus(Timeouts.RESPONSE);
+        core.eventArrivedAt(START.plus(Timeouts.RESPONSE));
         readings.tick(vm);
         assertThat(core.take()).containsExactly(read(1), read(2));
 
@@ -101,7 +101,7 @@ class RecordReadsTest {
         readings.failed(vm, 2);
         readings.tick(vm);
         assertThat(core.take()).as("after a pause").isEmpty();
-        core.now = vm.reading.dueAt();
+        core.eventArrivedAt(vm.reading.dueAt());
         readings.tick(vm);
         assertThat(core.take()).containsExactly(read(3));
     }

@@ -54,15 +54,15 @@ class TrackedVmTest {
     void aRecordOfAnotherStayForgetsTheTroubleOfTheOneBefore() {
         VmRecord here = ownedBy(SELF);
         vm.keep(new ReadRecord(here), 1, SELF);
-        vm.ownership().trouble = "no disk";
+        vm.ownership().ranInto("no disk");
         vm.handOver.backOff(NOW);
         vm.keep(new ReadRecord(here.withDesired(DesiredState.OFF)), 1, SELF);
-        assertThat(vm.ownership().trouble).isEqualTo("no disk");
+        assertThat(vm.ownership().trouble()).isEqualTo("no disk");
         assertThat(vm.handOver.nextTryAt()).isAfter(NOW);
 
         vm.keep(new ReadRecord(here.stopped(SELF).assignedTo(OTHER)), 1, SELF);
 
-        assertThat(vm.ownership().trouble).isEmpty();
+        assertThat(vm.ownership().trouble()).isEmpty();
         assertThat(vm.handOver.nextTryAt()).isBefore(NOW);
     }
 
@@ -101,16 +101,16 @@ class TrackedVmTest {
     void nothingIsLeftToKnowOnceNothingCanComeOfIt() {
         assertThat(vm.isOver(NOW)).isTrue();
 
-        vm.memory = vm.memory.withLateStart(NOW.plusSeconds(1));
+        vm.startMayComeLate(NOW.plusSeconds(1));
         assertThat(vm.isOver(NOW)).as("a start may come late").isFalse();
         Instant later = NOW.plus(Duration.ofSeconds(1));
         assertThat(vm.isOver(later)).isTrue();
         vm.known.assign(new Assignment(ID, 1, 0, AssignmentRole.OWNER));
         assertThat(vm.isOver(later)).as("it is assigned").isFalse();
         vm.known.assign(null);
-        vm.hasSession = true;
+        vm.sessionBegan();
         assertThat(vm.isOver(later)).as("it moves").isFalse();
-        vm.hasSession = false;
+        vm.sessionEnded();
         vm.reading.begin(7, NOW);
         assertThat(vm.isOver(later)).as("its record is being read").isFalse();
         vm.reading.end();

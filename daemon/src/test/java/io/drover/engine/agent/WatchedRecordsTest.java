@@ -17,7 +17,7 @@ class WatchedRecordsTest {
     private final WatchedRecords subjects = new WatchedRecords(core);
 
     WatchedRecordsTest() {
-        core.now = START;
+        core.eventArrivedAt(START);
     }
 
     private static NodeDecision node(long id) {
@@ -25,7 +25,7 @@ class WatchedRecordsTest {
     }
 
     private void pass(Duration time) {
-        core.now = core.now.plus(time);
+        core.eventArrivedAt(core.now().plus(time));
         subjects.tick();
     }
 
