@@ -1,5 +1,5 @@
 - mistake: a guest that uses its disks counts as idle
-  in: engine.agent.ShutdownWait
+  in: engine.agent.StopState
   replace: diskRequests.equals(progress.diskRequests())
   with: 'true'
   history: mistakes/histories/guest-works-on-its-shutdown.yaml

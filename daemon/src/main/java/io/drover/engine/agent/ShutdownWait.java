@@ -1,6 +1,5 @@
 package io.drover.engine.agent;
 
-import io.drover.model.OperationId;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.Grounds;
 import io.drover.model.settings.ClusterSettings;
@@ -10,34 +9,17 @@ import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Decides how long a guest may take to shut down. The request is repeated, and each answer tells whether the guest has
  * used its disks. No call is pending in between, so the guest can be paused or turned off at any time.
- *
- * <pre>
- * NONE            to ASKED    with the first request
- * ASKED, OVERDUE  to WAITING  when a request is answered, and the guest is still in memory
- * WAITING         to OVERDUE  when its time is used up, and it is turned off instead of saved
- * any             to NONE     when the VM is stopped, changes owners or is to run again
- * </pre>
+ * {@link StopState} has the states and their transitions.
  */
 final class ShutdownWait {
     /** How long the first call waits for the guest. Most small guests are off by then. */
     static final Duration FIRST_CALL = Duration.ofSeconds(5);
 
-    private static final Duration ASK_EVERY = Duration.ofSeconds(10);
-
-    /** After a longer gap the guest may have been paused, so that idle disks mean nothing. */
-    private static final Duration LONGEST_GAP = ASK_EVERY.multipliedBy(4);
-
-    private enum State {
-        NONE,
-        ASKED,
-        WAITING,
-        OVERDUE
-    }
+    static final Duration ASK_EVERY = Duration.ofSeconds(10);
 
     /**
      * What the guest's host allows at this moment.
@@ -46,63 +28,29 @@ final class ShutdownWait {
      */
     record Host(ClusterSettings settings, boolean isLeaving, boolean hasRegistrations, Instant now) {}
 
-    private State state = State.NONE;
-    private boolean isAccepted;
-    private boolean hasSaveFailed;
-    private OptionalLong diskRequests = OptionalLong.empty();
-    private Instant askedAt = Instant.MIN;
-    private Instant answeredAt = Instant.MIN;
-    private Instant activeAt = Instant.MIN;
+    private StopState state = new StopState.NotAsked(false);
 
-    /** Why the guest is stopped. A new reason gives it the whole timeout again. */
-    private record Order(Optional<OperationId> operation, boolean isHostLeaving) {}
-
-    private Order order = new Order(Optional.empty(), false);
-    private Instant orderedAt = Instant.MIN;
-
-    /** Notes that the first request is sent. Its time counts only if it is answered. */
+    /** Notes that a request to shut down is sent. */
     void asks(VmRecord record, boolean isHostLeaving, Instant now) {
-        if (!hasAnswer()) {
-            state = State.ASKED;
-            askedAt = now;
-            order = orderOf(record, isHostLeaving);
-            orderedAt = now;
-        }
+        state = state.asked(orderOf(record, isHostLeaving), now);
     }
 
-    private static Order orderOf(VmRecord record, boolean isHostLeaving) {
-        return new Order(record.stopRequest().map(StopRequest::operation), isHostLeaving);
+    private static StopState.Order orderOf(VmRecord record, boolean isHostLeaving) {
+        return new StopState.Order(record.stopRequest().map(StopRequest::operation), isHostLeaving);
     }
 
     /** Notes a request whose answer this agent will never see. */
     void mayHaveAccepted() {
-        isAccepted = true;
+        state = state.mayHaveAccepted();
     }
 
     void answered(ShutdownProgress progress, Instant now) {
-        if (state == State.NONE) {
-            return;
-        }
-        boolean isIdle = hasAnswer()
-                && now.isBefore(answeredAt.plus(LONGEST_GAP))
-                && diskRequests.isPresent()
-                && diskRequests.equals(progress.diskRequests());
-        if (!isIdle) {
-            activeAt = hasAnswer() ? now : askedAt;
-        }
-        state = State.WAITING;
-        isAccepted |= progress.isAccepted();
-        diskRequests = progress.diskRequests();
-        answeredAt = now;
+        state = state.answered(progress, now);
     }
 
     /** Notes why a guest is stopped that has not shut down at the first request. */
     void observe(VmRecord record, boolean isHostLeaving, Instant now) {
-        Order latest = orderOf(record, isHostLeaving);
-        if (hasAnswer() && !latest.equals(order)) {
-            order = latest;
-            orderedAt = now;
-        }
+        state = state.ordered(orderOf(record, isHostLeaving), now);
     }
 
     /**
@@ -110,10 +58,10 @@ final class ShutdownWait {
      * place of a turn-off.
      */
     boolean isToBeSaved(VmRecord record, Host host) {
-        return state == State.WAITING
-                && !hasSaveFailed
+        return state instanceof StopState.Waiting waiting
+                && !waiting.hasSaveFailed()
                 && maySave(record, host)
-                && !host.now().isBefore(orderedAt.plus(host.settings().shutdownTimeout()));
+                && !host.now().isBefore(waiting.orderedAt().plus(host.settings().shutdownTimeout()));
     }
 
     /** Only where a saved state is among the VM's files can another host go on with it. */
@@ -127,37 +75,47 @@ final class ShutdownWait {
     }
 
     void saveFailed() {
-        hasSaveFailed = hasAnswer();
+        state = state.saveFailed();
     }
 
     /**
-     * Returns what to do about a guest that has not shut down at the first request.
+     * Returns what to do about a guest that has not shut down at the first request. Requires {@link #hasAnswer}.
      *
      * @param isBusy whether a backup or the like keeps it from being saved now
      */
     Answer decide(VmRecord record, Host host, boolean isBusy) {
+        StopState.Waiting waiting = switch (state) {
+            case StopState.Waiting current -> current;
+            case StopState.Overdue(StopState.Waiting expired) -> expired;
+            case StopState.NotAsked _, StopState.Asked _ ->
+                throw new IllegalStateException("no request to shut down has been answered");
+        };
         Instant now = host.now();
         Duration timeout = host.settings().shutdownTimeout();
         if (isToBeSaved(record, host)) {
-            return isBusy ? askAgain(Instant.MAX, Instant.MAX, now) : Answer.of(GuestCall.of(GuestCall.Kind.SAVE));
+            return isBusy
+                    ? askAgain(waiting, Instant.MAX, Instant.MAX, now)
+                    : Answer.of(GuestCall.of(GuestCall.Kind.SAVE));
         }
         boolean canWait = host.settings().extendsShutdowns()
                 && (host.isLeaving()
                         ? !host.hasRegistrations()
                         : record.stopRequest().map(StopRequest::isExtensible).orElse(true));
         // A guest that cannot be saved gains nothing by a turn-off before its host's.
-        boolean isExtended = isAccepted && (canWait || (hasSaveFailed && host.isLeaving()));
-        Instant limit = isExtended ? askedAt.plus(ClusterSettings.LONGEST_SHUTDOWN) : orderedAt.plus(timeout);
-        Instant idleLimit = isExtended ? activeAt.plus(timeout) : limit;
+        boolean isExtended = waiting.isAccepted() && (canWait || (waiting.hasSaveFailed() && host.isLeaving()));
+        Instant limit = isExtended
+                ? waiting.askedAt().plus(ClusterSettings.LONGEST_SHUTDOWN)
+                : waiting.orderedAt().plus(timeout);
+        Instant idleLimit = isExtended ? waiting.activeAt().plus(timeout) : limit;
         // Only an answer shows that the disks are still idle.
-        if (!now.isBefore(limit) || !answeredAt.isBefore(idleLimit)) {
+        if (!now.isBefore(limit) || !waiting.answeredAt().isBefore(idleLimit)) {
             return Answer.of(GuestCall.of(GuestCall.Kind.TURN_OFF, Grounds.SHUTDOWN_OVERDUE));
         }
-        return askAgain(idleLimit, limit, now);
+        return askAgain(waiting, idleLimit, limit, now);
     }
 
-    private Answer askAgain(Instant idleLimit, Instant limit, Instant now) {
-        Instant askAt = TimeOrder.earlier(answeredAt.plus(ASK_EVERY), idleLimit);
+    private Answer askAgain(StopState.Waiting waiting, Instant idleLimit, Instant limit, Instant now) {
+        Instant askAt = TimeOrder.earlier(waiting.answeredAt().plus(ASK_EVERY), idleLimit);
         return now.isBefore(askAt)
                 ? Answer.waitFor(Wait.Reason.SHUTDOWN, TimeOrder.earlier(askAt, limit))
                 : Answer.of(GuestCall.of(GuestCall.Kind.SHUT_DOWN));
@@ -165,31 +123,29 @@ final class ShutdownWait {
 
     /** Notes that the guest is turned off, because it has used up its time. */
     void turnsOff() {
-        state = State.OVERDUE;
+        state = state.turnedOff();
     }
 
     void end() {
-        state = State.NONE;
-        isAccepted = false;
-        hasSaveFailed = false;
+        state = new StopState.NotAsked(false);
     }
 
     boolean isBegun() {
-        return state != State.NONE;
+        return !(state instanceof StopState.NotAsked);
     }
 
     /** Returns whether the guest was still in memory when a request was answered. */
     boolean hasAnswer() {
-        return state == State.WAITING || state == State.OVERDUE;
+        return state instanceof StopState.Waiting || state instanceof StopState.Overdue;
     }
 
     /** Returns whether the guest has accepted the request, and still has time. */
     boolean isUnderWay() {
-        return state == State.WAITING && isAccepted;
+        return state instanceof StopState.Waiting waiting && waiting.isAccepted();
     }
 
     /** Returns whether the guest has used up its time, and is turned off. */
     boolean isOverdue() {
-        return state == State.OVERDUE;
+        return state instanceof StopState.Overdue;
     }
 }

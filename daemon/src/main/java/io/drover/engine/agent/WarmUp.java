@@ -6,21 +6,15 @@ import java.time.Instant;
 
 /** When a guest that this node has started is ready for the VMs that start after it. */
 final class WarmUp {
-    /** {@link Instant#MAX} during a start. A guest that this process has not started counts as ready. */
-    private Instant readyAt = Instant.MIN;
-
-    private Instant signAwaitedUntil = Instant.MIN;
+    private StartState state = new StartState.NotStarted();
 
     void starts() {
-        readyAt = Instant.MAX;
+        state = state.begun();
     }
 
     /** Notes that the guest runs. Its {@code readyAfter} and {@code readyWhen} count from the first such poll. */
     void guestRuns(VmSpec spec, boolean isBeating, Instant now) {
-        if (readyAt.equals(Instant.MAX)) {
-            readyAt = now.plus(spec.readyAfter());
-            signAwaitedUntil = now.plus(ReadySign.PATIENCE);
-        }
+        state = state.seenRunning(spec.readyAfter(), now);
         if (spec.readyWhen().equals(ReadySign.NONE)
                 || (isBeating && spec.readyWhen().equals(ReadySign.HEARTBEAT))) {
             signSeen();
@@ -28,14 +22,18 @@ final class WarmUp {
     }
 
     void signSeen() {
-        signAwaitedUntil = Instant.MIN;
+        state = state.signSeen();
     }
 
     boolean awaitsSign(Instant now) {
-        return now.isBefore(signAwaitedUntil);
+        return now.isBefore(state.signAwaitedUntil());
     }
 
     boolean isUnderWay(Instant now) {
-        return now.isBefore(readyAt) || awaitsSign(now);
+        return switch (state) {
+            case StartState.NotStarted _ -> false;
+            case StartState.Starting _ -> true;
+            case StartState.Started started -> now.isBefore(started.readyAt()) || awaitsSign(now);
+        };
     }
 }

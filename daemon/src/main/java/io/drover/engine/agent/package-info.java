@@ -64,10 +64,10 @@
  *   <li>Are its dependencies ready, and does no copy block its start? {@link StartGate}.
  *   <li>Does its start wait for its own delay after a boot? {@link BootOrder}.
  *   <li>Does its start wait for storage or its host? {@link StartWait}.
- *   <li>Is it ready for its dependents? {@link WarmUp}.
+ *   <li>Is it ready for its dependents? {@link WarmUp}, which holds a {@link StartState}.
  *   <li>What do {@link Duties} need to know of earlier starts and migrations? {@link LocalGuest}.
  *   <li>Is it being reset? {@link ResetOrder}.
- *   <li>Is it shutting down? {@link ShutdownWait}.
+ *   <li>Is it shutting down? {@link ShutdownWait}, which holds a {@link StopState}.
  *   <li>May it still act on a cancelled request to shut down? {@link CancelledShutdown}.
  *   <li>What does a recovery know? {@link KnownAttempt}.
  *   <li>Is its registration being handed over? {@link HandOverProgress}.
