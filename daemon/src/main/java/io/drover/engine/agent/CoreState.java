@@ -32,7 +32,7 @@ final class CoreState {
     final LeaseHold lease = new LeaseHold();
     final SortedMap<VmId, TrackedVm> vms = new TreeMap<>();
     /** Why the last failed poll has failed. */
-    private String lookFailure = "";
+    private String pollFailure = "";
 
     /** Until when a start that an earlier incarnation of this boot has asked for may take effect. */
     private Instant inheritedStartsUntil = Instant.MIN;
@@ -67,7 +67,7 @@ final class CoreState {
     /** Until this time, a guest that looks off or saved may still be starting at the request of an earlier process. */
     private Instant offIsSureFrom = Instant.MIN;
     /** Id of the last answered poll; 0 if none. */
-    private long lastLook;
+    private long lastPoll;
 
     private final Set<TrackedVm> changed = new LinkedHashSet<>();
     private List<NodeDecision> decisions = new ArrayList<>();
@@ -204,7 +204,7 @@ final class CoreState {
 
     /** Returns whether the guest has not been observed since it was last touched. */
     boolean isBlind(TrackedVm vm) {
-        return !vm.pollFreshness.trustsPoll(lastLook);
+        return !vm.pollFreshness.trustsPoll(lastPoll);
     }
 
     /** Returns whether the record places the VM on this incarnation. */
@@ -249,11 +249,11 @@ final class CoreState {
     }
 
     void pollFailed(String why) {
-        lookFailure = why;
+        pollFailure = why;
     }
 
     void pollAnswered(long id) {
-        lastLook = id;
+        lastPoll = id;
     }
 
     void assignmentsRead() {
@@ -292,8 +292,8 @@ final class CoreState {
         inheritedStartsUntil = started.inherited().isPresent() ? in(Timeouts.LATE_EFFECT) : now;
     }
 
-    String lookFailure() {
-        return lookFailure;
+    String pollFailure() {
+        return pollFailure;
     }
 
     Instant inheritedStartsUntil() {
@@ -352,7 +352,7 @@ final class CoreState {
         return offIsSureFrom;
     }
 
-    long lastLook() {
-        return lastLook;
+    long lastPoll() {
+        return lastPoll;
     }
 }

@@ -77,7 +77,7 @@ final class GuestPolls {
     }
 
     private void see(long id, List<GuestStatus> guests, Set<VmId> turnedOff) {
-        boolean isFirst = core.lastLook() == 0;
+        boolean isFirst = core.lastPoll() == 0;
         core.pollAnswered(id);
         Set<String> present = guests.stream().map(GuestStatus::hypervisorId).collect(Collectors.toSet());
         if (isFirst) {

@@ -101,7 +101,7 @@ final class HeldGuests {
 
     /** Clears the hold mark once no guest remains paused under it. */
     void clearMarkIfOver() {
-        if (!core.lease.canJudgeMark(core.lastLook(), core.now())) {
+        if (!core.lease.canJudgeMark(core.lastPoll(), core.now())) {
             return;
         }
         for (TrackedVm vm : core.vms.values()) {

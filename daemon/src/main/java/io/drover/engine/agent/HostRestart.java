@@ -38,7 +38,7 @@ final class HostRestart implements VmRule {
         }
         Instant settledAt = actedAt.get().plus(OutsideAct.RECENT);
         if (core.now().isBefore(settledAt)) {
-            return Answer.notYet(Wait.Reason.CAUSE_OF_STOP, core.clock().lookAgainAt(settledAt, core.now()));
+            return Answer.notYet(Wait.Reason.CAUSE_OF_STOP, core.clock().recheckAt(settledAt, core.now()));
         }
         return Answer.of(new Duty.Store(
                 record.has(Kind.SAVED) ? record.withOutsideAct(Kind.SAVED, core.self) : record.withoutOutsideAct(),

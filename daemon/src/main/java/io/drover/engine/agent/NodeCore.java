@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Manages one node's VMs for one incarnation: events in, decisions out. The same code runs in production and in the
- * simulator. Not thread-safe. Its only clock is the time passed with each event.
+ * Decides what one node does with its VMs, for one incarnation of the node. The caller passes each event to {@link #on},
+ * carries out the decisions that come back, and passes their results in as further events. Not thread-safe. The core's
+ * only clock is the time that comes with each event, so the same code runs in production and in the simulator.
  *
- * <p>For each assigned VM and each guest in the hypervisor, it compares the record with the guest and performs the next
- * action from {@link Duties}. These rules guarantee that a VM never runs twice:
+ * <p>This class routes each event to the part that handles it. {@link VmReconciler} then compares each changed VM's
+ * record with its guest, and chooses the next action. These rules guarantee that a VM never runs twice:
  *
  * <ul>
  *   <li>Nothing is started, resumed, restored, sent or claimed without the lease. Guests running without it are handled
@@ -36,7 +37,7 @@ public final class NodeCore {
     static final Duration START_TIME = Duration.ofSeconds(5);
 
     /** How often the records of guests without an assignment are reread. */
-    private static final Duration STRANGERS = Duration.ofSeconds(10);
+    private static final Duration UNMANAGED_READ_INTERVAL = Duration.ofSeconds(10);
 
     final CoreState core;
     private final ClusteredGuests clustered;
@@ -51,10 +52,10 @@ public final class NodeCore {
     private final Surveys surveys;
     private final HandleClosing closing;
 
-    private final UnhealthyGuests ailing;
+    private final UnhealthyGuests unhealthy;
     private final NodeFacts facts;
     private Instant wakeAt = Instant.MAX;
-    private Instant unmanagedAt = Instant.MAX;
+    private Instant unmanagedReadAt = Instant.MAX;
     private Instant leaseChangesAt = Instant.MAX;
     private Optional<NodeRecord> node = Optional.empty();
     private boolean isRevoked;
@@ -87,7 +88,7 @@ public final class NodeCore {
         results = new ActionResults(core, recoveries, reads, polls, actions, obstacles, imports, starts);
         held = new HeldGuests(core, clustered);
         selfFencing = new SelfFencing(core, clustered, held, actions);
-        ailing = new UnhealthyGuests(core, clustered);
+        unhealthy = new UnhealthyGuests(core, clustered);
         DutyDispatch dispatch = new DutyDispatch(core, clustered, reads, actions, recoveries, selfFencing);
         RemovedGuests removed = new RemovedGuests(clustered, held);
         reconciler = new VmReconciler(
@@ -102,7 +103,7 @@ public final class NodeCore {
                 imports,
                 starts,
                 surveys,
-                ailing);
+                unhealthy);
         facts = new NodeFacts(core, clustered, reconciler, surveys, held);
     }
 
@@ -121,7 +122,7 @@ public final class NodeCore {
             return List.of();
         }
         core.eventArrivedAt(now);
-        take(event);
+        route(event);
         reconciler.evaluateChanged();
         starts.advance();
         reconciler.evaluateChanged();
@@ -130,7 +131,8 @@ public final class NodeCore {
         return core.take();
     }
 
-    private void take(NodeEvent event) {
+    /** Passes an event to the part that handles it. An event about a VM that is no longer tracked is mostly dropped. */
+    private void route(NodeEvent event) {
         switch (event) {
             case NodeEvent.Tick _ -> tick();
             case NodeEvent.Looked looked -> polls.answered(looked);
@@ -202,7 +204,7 @@ public final class NodeCore {
             case NodeEvent.Cleared cleared ->
                 cleared.vms().forEach(vm -> core.find(vm).ifPresent(starts::clear));
             case NodeEvent.ToBeReset silent ->
-                silent.vms().forEach(vm -> core.find(vm).ifPresent(ailing::order));
+                silent.vms().forEach(vm -> core.find(vm).ifPresent(unhealthy::order));
             case NodeEvent.Ready ready -> core.find(ready.vm()).ifPresent(vm -> vm.warmUp.signSeen());
             case NodeEvent.Revoked _ -> {
                 isRevoked = true;
@@ -237,18 +239,20 @@ public final class NodeCore {
         }
     }
 
+    /** Takes over what an earlier agent has left, and begins to read the records and to poll the hypervisor. */
     private void start(NodeEvent.Started started) {
         core.lease.start(started.isHoldMarkSet(), started.inherited(), core.in(Timeouts.CALL));
         clustered.start(started.guests());
         started.lateStarts().forEach((vm, until) -> core.tracked(vm).startMayComeLate(until));
         core.agentStarted(started);
         leaseChangesAt = core.lease.changesAt(core.now());
-        unmanagedAt = core.in(STRANGERS);
+        unmanagedReadAt = core.in(UNMANAGED_READ_INTERVAL);
         watched.readAll();
         polls.poll();
         surveys.start();
     }
 
+    /** Tells the migrations when the lease is lost or regained. After a regained lease, all records are read again. */
     private void leaseChanged(LeaseState next) {
         boolean wasHeld = core.lease.isHeld();
         core.lease.become(next, core.lastId());
@@ -264,11 +268,11 @@ public final class NodeCore {
         if (next == LeaseState.GIVEN_UP) {
             watched.read(WatchedRecord.NODE);
         }
-        standingChanged();
+        reevaluateForLease();
     }
 
     /** Reevaluates every guest after the lease state has changed. */
-    private void standingChanged() {
+    private void reevaluateForLease() {
         for (TrackedVm vm : core.vms.values()) {
             vm.escalation.retryAt(Instant.MIN);
             core.changed(vm);
@@ -302,7 +306,7 @@ public final class NodeCore {
         }
     }
 
-    /** A question that a record raises about its guest does not wait for the next regular poll. */
+    /** Takes in a record that has been read. If the record makes the last poll stale, the guest is polled at once. */
     private void recordRead(TrackedVm vm, NodeEvent.RecordRead read) {
         boolean wasBlind = core.isBlind(vm);
         reads.answered(vm, read.id(), read.found());
@@ -311,19 +315,20 @@ public final class NodeCore {
         }
     }
 
+    /** Does the work that has become due: reads, polls, surveys, changes of the lease, and the deadlines of each VM. */
     private void tick() {
         watched.tick();
         polls.tick();
         surveys.tick();
-        if (!core.now().isBefore(unmanagedAt)) {
-            unmanagedAt = core.in(STRANGERS);
+        if (!core.now().isBefore(unmanagedReadAt)) {
+            unmanagedReadAt = core.in(UNMANAGED_READ_INTERVAL);
             reads.readUnmanaged();
             core.vms.values().removeIf(vm -> vm.isOver(core.now()));
             core.allChanged();
         }
         if (!core.now().isBefore(leaseChangesAt)) {
             leaseChangesAt = core.lease.changesAt(core.now());
-            standingChanged();
+            reevaluateForLease();
         }
         for (TrackedVm vm : core.vms.values()) {
             if (core.now().isBefore(vm.dueAt())) {
@@ -335,9 +340,10 @@ public final class NodeCore {
         }
     }
 
+    /** Returns the earliest deadline of any part or VM. */
     private Instant nextDue() {
         Instant due = TimeOrder.earlier(watched.dueAt(), polls.dueAt());
-        due = TimeOrder.earlier(due, TimeOrder.earlier(unmanagedAt, leaseChangesAt));
+        due = TimeOrder.earlier(due, TimeOrder.earlier(unmanagedReadAt, leaseChangesAt));
         due = TimeOrder.earlier(due, TimeOrder.earlier(starts.dueAt(), surveys.dueAt()));
         for (TrackedVm vm : core.vms.values()) {
             due = TimeOrder.earlier(due, vm.dueAt());

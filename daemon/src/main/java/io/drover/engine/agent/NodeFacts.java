@@ -48,12 +48,12 @@ public final class NodeFacts {
 
     /** Returns whether the hypervisor has been polled. Until then, {@link #guests} is meaningless. */
     public boolean hasLooked() {
-        return core.lastLook() != 0;
+        return core.lastPoll() != 0;
     }
 
     /** Returns why the hypervisor has never listed its guests; empty if it has, or has not failed to. */
     public Optional<String> whyNotLooked() {
-        return hasLooked() || core.lookFailure().isEmpty() ? Optional.empty() : Optional.of(core.lookFailure());
+        return hasLooked() || core.pollFailure().isEmpty() ? Optional.empty() : Optional.of(core.pollFailure());
     }
 
     /** Returns whether a {@link NodeEvent.AgentStops} has yet to take guests out of the lease. */

@@ -37,8 +37,8 @@ record RecordClock(Duration ahead, Duration aheadBefore, Instant settlesAt) {
         return recorded.plus(largestAhead(now));
     }
 
-    /** Returns when to look again at a wait that ends at a time from {@link #ownAtLatest}. */
-    Instant lookAgainAt(Instant end, Instant now) {
+    /** Returns when to recheck a wait that ends at a time from {@link #ownAtLatest}. */
+    Instant recheckAt(Instant end, Instant now) {
         return now.isBefore(settlesAt) ? TimeOrder.earlier(end, settlesAt) : end;
     }
 

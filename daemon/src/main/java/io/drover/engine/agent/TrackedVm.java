@@ -213,7 +213,7 @@ final class TrackedVm {
         return guest() == null ? "" : guest().message();
     }
 
-    /** Returns whether somebody has made or brought the guest while this core watched, and it has had no record. */
+    /** Returns whether somebody has made or brought the guest since this core began, and the guest has had no record. */
     boolean isNewcomer() {
         return presence.hasArrived()
                 && known.request() == 0

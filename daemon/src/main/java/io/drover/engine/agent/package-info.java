@@ -1,5 +1,6 @@
 /**
- * How a node manages its own VMs: claiming, starting, handover and self-fencing. Pure.
+ * How a node manages its own VMs: claiming, starting, handover and self-fencing. The classes keep state in memory,
+ * but do no I/O and read no clock, so the same events always give the same decisions.
  *
  * <p>{@link NodeCore} takes events and returns decisions. For each VM that has changed, {@link VmReconciler} does this:
  *
