@@ -47,7 +47,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
     private final List<Notification> sent = new ArrayList<>();
     private final List<Reason> logged = new ArrayList<>();
     private final DroverMetrics metrics = new DroverMetrics("test");
-    private final StateWatch states = new StateWatch(reason -> record(SELF, reason));
+    private final StateChanges states = new StateChanges(reason -> record(SELF, reason));
     private final Notifier notifier;
     private GetStatusResponse status = GetStatusResponse.getDefaultInstance();
     private Play play;

@@ -10,7 +10,7 @@ import io.drover.model.history.Lapse;
 import io.drover.model.history.LostGuest;
 import io.drover.model.history.Outage;
 import io.drover.model.history.RecordedOutages;
-import io.drover.model.history.Watch;
+import io.drover.model.history.Shift;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.proto.v1.VmNames;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 public final class HistoryCodec {
     private HistoryCodec() {}
 
-    public static io.drover.proto.v1.Watch toProto(Watch watch) {
+    public static io.drover.proto.v1.Watch toProto(Shift watch) {
         io.drover.proto.v1.Watch.Builder message = io.drover.proto.v1.Watch.newBuilder()
                 .setSince(Times.toProto(watch.since()))
                 .setUntil(Times.toProto(watch.until()))
@@ -41,9 +41,9 @@ public final class HistoryCodec {
         return message.build();
     }
 
-    public static Watch fromProto(io.drover.proto.v1.Watch message) {
+    public static Shift fromProto(io.drover.proto.v1.Watch message) {
         Instant until = Times.fromProto(message.getUntil());
-        return new Watch(
+        return new Shift(
                 Times.fromProto(message.getSince()),
                 until,
                 time(message.hasConfirmedUntil(), message.getConfirmedUntil()).orElse(until),

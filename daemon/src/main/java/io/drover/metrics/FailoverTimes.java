@@ -27,7 +27,7 @@ final class FailoverTimes {
     private final FencingMetrics metrics;
     private final Map<NodeId, Fencing> fencing = new TreeMap<>();
     private final Map<VmId, Lost> lost = new TreeMap<>();
-    private boolean hasLooked;
+    private boolean hasPolled;
 
     /** A node that is being fenced, and since when. */
     private record Fencing(long incarnation, Instant since) {}
@@ -43,7 +43,7 @@ final class FailoverTimes {
     void begin() {
         fencing.clear();
         lost.clear();
-        hasLooked = false;
+        hasPolled = false;
     }
 
     /** Updates the measurements from the current view. */
@@ -52,7 +52,7 @@ final class FailoverTimes {
         lost.keySet().retainAll(view.vms().keySet());
         List.copyOf(lost.keySet())
                 .forEach(vm -> poll(Objects.requireNonNull(view.vms().get(vm)), view));
-        hasLooked = true;
+        hasPolled = true;
     }
 
     private void poll(NodeView node, ClusterView view) {
@@ -60,7 +60,7 @@ final class FailoverTimes {
         long incarnation = node.record().incarnation();
         FencingState state = node.record().fencing();
         Optional<Fencing> begun = Optional.ofNullable(fencing.get(id)).filter(old -> old.incarnation == incarnation);
-        if (state == FencingState.FENCING && begun.isEmpty() && hasLooked) {
+        if (state == FencingState.FENCING && begun.isEmpty() && hasPolled) {
             fencing.put(id, new Fencing(incarnation, view.now()));
             metrics.took(Part.DETECTION, Duration.between(SignsOfLife.lastOrKnown(node, view), view.now()));
         } else if (state == FencingState.FENCED && begun.isPresent()) {

@@ -204,7 +204,7 @@ public final class Node {
     /** Returns whether the node has polled its hypervisor and has no work in progress. */
     public boolean isAtRest() {
         return standing instanceof Standing.Member member
-                && member.keeper().hasLooked()
+                && member.keeper().hasPolled()
                 && member.keeper().isIdle()
                 && !member.keeper().holdsHandOver()
                 && moves.isIdle()
@@ -225,7 +225,7 @@ public final class Node {
 
     /** Returns whether the lease has run out. A node that has not listed its guests has just started, and may get one. */
     private boolean hasLostLease() {
-        return standing.hasLooked()
+        return standing.hasPolled()
                 && lease.keeper().left().filter(Duration::isNegative).isPresent();
     }
 
@@ -338,7 +338,7 @@ public final class Node {
     /** Stands for election, and replaces a coordinator that falls silent. */
     private void campaign() {
         seat.campaign(ports.coordination().election());
-        CoordinatorWatch watch = new CoordinatorWatch(
+        SilentCoordinator watch = new SilentCoordinator(
                 self.id(),
                 loop,
                 lease,

@@ -52,7 +52,7 @@ final class Reporting {
     private static final Duration EVERY = Duration.ofSeconds(1);
 
     /** The interval used when a node has stopped renewing its lease here, because others wait for that news. */
-    private static final Duration WATCHFUL = Duration.ofMillis(200);
+    private static final Duration MISSED_EVERY = Duration.ofMillis(200);
 
     /** Changes in quick succession share one report. */
     private static final Duration AFTER_CHANGE = Duration.ofMillis(10);
@@ -169,7 +169,7 @@ final class Reporting {
         measureAndReport();
         if (isFirst) {
             loop.every(EVERY, this::measureAndReport);
-            loop.every(WATCHFUL, this::reportWhoIsMissed);
+            loop.every(MISSED_EVERY, this::reportWhoIsMissed);
             devices.start();
             windows.ifPresent(WindowsNode::start);
             replicas.ifPresent(ReplicaTasks::start);
@@ -252,12 +252,12 @@ final class Reporting {
     /** Sends a report now, if there is anything to report. */
     void report() {
         isDue = false;
-        String trouble = subject.flatMap(now -> now.keeper.whyNotLooked())
+        String trouble = subject.flatMap(now -> now.keeper.whyNotPolled())
                 .map(why -> "its hypervisor does not list its guests: " + why)
                 .orElse("");
         Optional<NodeHome> joiningFrom = subject.isEmpty() ? Optional.of(self.home()) : Optional.empty();
         lease.keeper().noteIs(new RenewalNote(trouble, HealthReport.levelOf(probes.get()), joiningFrom));
-        subject.filter(now -> now.keeper.hasLooked()).map(this::next).ifPresent(this::send);
+        subject.filter(now -> now.keeper.hasPolled()).map(this::next).ifPresent(this::send);
     }
 
     /** Thread-safe. */

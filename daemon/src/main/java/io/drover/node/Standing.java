@@ -38,7 +38,7 @@ sealed interface Standing {
     default void feed(NodeEvent event) {}
 
     /** Returns whether the hypervisor has listed the guests since the last join. */
-    default boolean hasLooked() {
+    default boolean hasPolled() {
         return false;
     }
 
@@ -57,8 +57,8 @@ sealed interface Standing {
         }
 
         @Override
-        default boolean hasLooked() {
-            return keeper().hasLooked();
+        default boolean hasPolled() {
+            return keeper().hasPolled();
         }
 
         @Override
@@ -72,7 +72,7 @@ sealed interface Standing {
 
         /** Returns whether the hypervisor has listed the guests, and has none in memory besides those given. */
         default boolean isEmptyBesides(Set<VmId> staying) {
-            return hasLooked()
+            return hasPolled()
                     && keeper().inventory().stream()
                             .filter(guest -> guest.state().isHere())
                             .allMatch(guest -> staying.contains(guest.vm()));

@@ -7,7 +7,7 @@ import io.drover.api.ConfigResponses;
 import io.drover.api.Forwarding;
 import io.drover.api.OperationResponses;
 import io.drover.api.SharedAnswer;
-import io.drover.api.StateWatch;
+import io.drover.api.StateChanges;
 import io.drover.api.StatusResponses;
 import io.drover.api.Turns;
 import io.drover.api.access.MissedReplacements;
@@ -80,10 +80,10 @@ final class AgentAccess implements ClusterAccess {
     private final EventLoop loop;
     private final CoordinatorSeat seat;
     private final Neighbours neighbours;
-    private final StateWatch states;
+    private final StateChanges states;
     private final Function<String, Channel> channels;
     private final Optional<AgentTls> security;
-    private final SurvivorWatch survivor;
+    private final SurvivorKnowledge survivor;
     private final Validations validations = new Validations();
     private final SharedAnswer<GetStatusResponse> statuses = new SharedAnswer<>(this::buildStatus);
     private final Turns partialStatuses = new Turns();
@@ -97,8 +97,8 @@ final class AgentAccess implements ClusterAccess {
             AgentConfig config,
             EventLoop loop,
             Node node,
-            StateWatch states,
-            SurvivorWatch survivor,
+            StateChanges states,
+            SurvivorKnowledge survivor,
             Function<String, Channel> channels,
             Optional<AgentTls> security) {
         this.cluster = config.cluster();
@@ -358,7 +358,7 @@ final class AgentAccess implements ClusterAccess {
         return () -> loop.execute(follower::stop);
     }
 
-    /** See {@link SurvivorWatch#passLossesTo}. */
+    /** See {@link SurvivorKnowledge#passLossesTo}. */
     void passLossesTo(Consumer<LostGuest> log) {
         survivor.passLossesTo(log);
     }

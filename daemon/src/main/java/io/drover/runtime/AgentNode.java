@@ -72,7 +72,7 @@ import java.util.stream.Stream;
 
 /** Wires this process's node to its ports and to the services that expose it. Thread-safe. */
 final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Receiver, MovePlace.Knowledge {
-    private static final Duration LIST_LOOK = Duration.ofSeconds(3);
+    private static final Duration LIST_POLL = Duration.ofSeconds(3);
 
     private final AgentConfig config;
     private final EventLoop loop;
@@ -218,7 +218,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         probes.start();
         config.fencing().controllerOf(config.node()).map(RedfishDevice::new).ifPresent(bmcHealth::start);
         loop.execute(node::start);
-        loop.every(LIST_LOOK, this::pollList);
+        loop.every(LIST_POLL, this::pollList);
     }
 
     private void pollList() {

@@ -5,7 +5,7 @@ import io.drover.api.EnsembleServiceServer;
 import io.drover.api.EventFeed;
 import io.drover.api.HostServer;
 import io.drover.api.ReportServer;
-import io.drover.api.StateWatch;
+import io.drover.api.StateChanges;
 import io.drover.api.history.EventArchive;
 import io.drover.api.history.Histories;
 import io.drover.config.AgentConfig;
@@ -77,8 +77,8 @@ record ApiWiring(
                 agent.config(),
                 host.loop(),
                 host.node().node(),
-                new StateWatch(agent.reasons()::tell),
-                SurvivorWatch.start(
+                new StateChanges(agent.reasons()::tell),
+                SurvivorKnowledge.start(
                         agent,
                         host,
                         lease::isVoter,

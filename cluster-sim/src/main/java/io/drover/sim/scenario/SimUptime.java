@@ -10,12 +10,12 @@ import io.drover.engine.history.GuestLog;
 import io.drover.engine.history.NamedLogs;
 import io.drover.engine.history.ShiftIndex;
 import io.drover.engine.history.SurvivorEvents;
-import io.drover.engine.history.Watcher;
+import io.drover.engine.history.ShiftRecorder;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.history.HostLog;
-import io.drover.model.history.Watch;
+import io.drover.model.history.Shift;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.report.NodeReport;
 import io.drover.platform.messages.Times;
@@ -52,7 +52,7 @@ final class SimUptime implements Checks.UptimeFigures {
 
     private final SimCluster cluster;
     private final Map<NodeId, Recorder> recorders = new TreeMap<>();
-    private final Map<WatchId, Watch> watches = new LinkedHashMap<>();
+    private final Map<WatchId, Shift> watches = new LinkedHashMap<>();
     private final Map<NodeId, Instant> heardUntil = new HashMap<>();
     private final Map<NodeId, NavigableSet<Long>> polls = new HashMap<>();
     private final NavigableSet<Instant> changes = new TreeSet<>();
@@ -109,12 +109,12 @@ final class SimUptime implements Checks.UptimeFigures {
         Set<String> current = cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .map(vm -> vm.id().value())
                 .collect(Collectors.toSet());
-        Instant seen = watches.values().stream().map(Watch::until).reduce(Instant.EPOCH, TimeOrder::later);
+        Instant seen = watches.values().stream().map(Shift::until).reduce(Instant.EPOCH, TimeOrder::later);
         ShiftIndex index = ShiftIndex.of(watches.values());
         // What only the logs of the survivors show is final once a coordinator has stored it.
         boolean isStored = cluster.coordinator().isPresent();
         if (!isStored) {
-            survivorsLogs().filter(_ -> now.isAfter(seen)).ifPresent(logs -> index.put(Watch.ofLogs(logs, now)));
+            survivorsLogs().filter(_ -> now.isAfter(seen)).ifPresent(logs -> index.put(Shift.ofLogs(logs, now)));
         }
         Uptimes uptimes = new Uptimes(index, current, Instant.EPOCH, now, ZoneOffset.UTC);
         return Optional.of(
@@ -191,7 +191,7 @@ final class SimUptime implements Checks.UptimeFigures {
     private final class Recorder {
         private final SimAgent agent;
         private final GuestLog log;
-        private final Watcher watcher = new Watcher();
+        private final ShiftRecorder watcher = new ShiftRecorder();
         private final Map<NodeId, Instant> heardSince = new HashMap<>();
         private final SurvivorEvents survivor;
         private Optional<LastKnown> known = Optional.empty();

@@ -8,7 +8,7 @@ import io.drover.api.events.EventJournal;
 import io.drover.codec.HistoryCodec;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.history.GuestLog;
-import io.drover.engine.history.Watcher;
+import io.drover.engine.history.ShiftRecorder;
 import io.drover.model.NodeId;
 import io.drover.model.history.LostGuest;
 import io.drover.model.problem.RecordedFailover;
@@ -81,7 +81,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     private final HistoryQueries queries;
     private final RecentFailovers failovers;
     private volatile Instant prepareAt = Instant.MIN;
-    private final Watcher watcher = new Watcher();
+    private final ShiftRecorder watcher = new ShiftRecorder();
 
     /** The results of calls, which the next poll passes to the watcher on its thread. */
     private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();

@@ -4,7 +4,7 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Parser;
 import com.google.protobuf.Timestamp;
 import io.drover.engine.history.PeriodMap;
-import io.drover.engine.history.Watcher;
+import io.drover.engine.history.ShiftRecorder;
 import io.drover.model.TimeOrder;
 import io.drover.platform.files.SharedFiles;
 import io.drover.platform.messages.Times;
@@ -223,7 +223,7 @@ final class ShiftFolder implements AutoCloseable {
     /** Brings {@link #offered} up to date. A watch that is no longer extended counts as finished. */
     synchronized void refresh() {
         load();
-        if (growing.filter(current -> clock.instant().isAfter(current.extendedAt.plus(Watcher.GAP_MAX)))
+        if (growing.filter(current -> clock.instant().isAfter(current.extendedAt.plus(ShiftRecorder.GAP_MAX)))
                 .isPresent()) {
             close();
         }

@@ -55,7 +55,7 @@ final class GuestPolls {
         core.decide(new NodeDecision.Poll(id));
     }
 
-    void answered(NodeEvent.Looked poll) {
+    void answered(NodeEvent.Polled poll) {
         if (polling.awaits(poll.id())) {
             see(poll.id(), poll.guests(), poll.turnedOff());
             ended();

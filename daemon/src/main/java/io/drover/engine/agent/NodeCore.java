@@ -135,8 +135,8 @@ public final class NodeCore {
     private void route(NodeEvent event) {
         switch (event) {
             case NodeEvent.Tick _ -> tick();
-            case NodeEvent.Looked looked -> polls.answered(looked);
-            case NodeEvent.LookFailed failed -> {
+            case NodeEvent.Polled looked -> polls.answered(looked);
+            case NodeEvent.PollFailed failed -> {
                 polls.failed(failed.id());
                 core.pollFailed(failed.text());
             }

@@ -22,7 +22,7 @@ public sealed interface NodeDecision {
     /** Read a VM's record: {@link NodeEvent.RecordRead} or {@link NodeEvent.RecordNotRead}. */
     record ReadRecord(VmId vm, long id) implements OnPort {}
 
-    /** Poll the hypervisor: {@link NodeEvent.Looked} or {@link NodeEvent.LookFailed}. Poll ids increase. */
+    /** Poll the hypervisor: {@link NodeEvent.Polled} or {@link NodeEvent.PollFailed}. Poll ids increase. */
     record Poll(long id) implements OnPort {}
 
     /** Read the definitions of the host's VMs: {@link NodeEvent.Surveyed}. */

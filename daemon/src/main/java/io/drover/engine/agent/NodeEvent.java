@@ -111,19 +111,19 @@ public sealed interface NodeEvent {
      *
      * @param turnedOff the VMs that agent or watchdog process may have turned off for the lease
      */
-    record Looked(long id, List<GuestStatus> guests, Set<VmId> turnedOff) implements NodeEvent {
-        public Looked {
+    record Polled(long id, List<GuestStatus> guests, Set<VmId> turnedOff) implements NodeEvent {
+        public Polled {
             guests = List.copyOf(guests);
             turnedOff = Set.copyOf(turnedOff);
         }
 
-        public Looked(long id, List<GuestStatus> guests) {
+        public Polled(long id, List<GuestStatus> guests) {
             this(id, guests, Set.of());
         }
     }
 
     /** The hypervisor could not be polled. */
-    record LookFailed(long id, String text) implements NodeEvent {}
+    record PollFailed(long id, String text) implements NodeEvent {}
 
     /** What the host says about its VMs; empty if it did not answer. */
     record Surveyed(long id, Optional<Survey> survey) implements NodeEvent {}

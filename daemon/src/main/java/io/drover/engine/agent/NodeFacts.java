@@ -47,13 +47,13 @@ public final class NodeFacts {
     }
 
     /** Returns whether the hypervisor has been polled. Until then, {@link #guests} is meaningless. */
-    public boolean hasLooked() {
+    public boolean hasPolled() {
         return core.lastPoll() != 0;
     }
 
     /** Returns why the hypervisor has never listed its guests; empty if it has, or has not failed to. */
-    public Optional<String> whyNotLooked() {
-        return hasLooked() || core.pollFailure().isEmpty() ? Optional.empty() : Optional.of(core.pollFailure());
+    public Optional<String> whyNotPolled() {
+        return hasPolled() || core.pollFailure().isEmpty() ? Optional.empty() : Optional.of(core.pollFailure());
     }
 
     /** Returns whether a {@link NodeEvent.AgentStops} has yet to take guests out of the lease. */

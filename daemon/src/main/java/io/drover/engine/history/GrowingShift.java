@@ -7,7 +7,7 @@ import io.drover.model.history.GuestRun;
 import io.drover.model.history.HostLog;
 import io.drover.model.history.Lapse;
 import io.drover.model.history.LostGuest;
-import io.drover.model.history.Watch;
+import io.drover.model.history.Shift;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Collects the entries of the watch that a coordinator is recording. Not thread-safe. */
+/** Collects the entries of the shift that a coordinator is recording. Not thread-safe. */
 final class GrowingShift {
-    /** The voters copy the whole watch again and again, so it is kept small. */
+    /** The voters copy the whole shift again and again, so it is kept small. */
     private static final int ENTRIES_MAX = 500;
 
     private final Instant since;
@@ -54,7 +54,7 @@ final class GrowingShift {
         failovers.addAll(decided);
     }
 
-    /** Returns whether the next view needs a new watch. Each has room for one addition or removal of a name. */
+    /** Returns whether the next view needs a new shift. Each has room for one addition or removal of a name. */
     boolean isFull(ClusterView next) {
         int entries = ended.size() + runs.size() + losses.size() + failovers.size();
         return entries + members.map(List::size).orElse(0) > ENTRIES_MAX
@@ -63,10 +63,10 @@ final class GrowingShift {
                         .anyMatch(vm -> next.vm(new VmId(vm)).isPresent());
     }
 
-    /** Returns the watch so far, with the lapses that have not ended. */
-    Watch soFar(Instant until, Instant confirmedUntil, List<Lapse> open) {
+    /** Returns the shift so far, with the lapses that have not ended. */
+    Shift soFar(Instant until, Instant confirmedUntil, List<Lapse> open) {
         List<Lapse> lapses = Stream.concat(ended.stream(), open.stream()).toList();
-        return new Watch(
+        return new Shift(
                 since,
                 until,
                 confirmedUntil,

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records when a host's guests were running, and why they stopped. It needs no coordinator and no quorum, so it covers
- * the time that the {@link Watcher} misses. It includes guests of which the host has no record, because without a
+ * the time that the {@link ShiftRecorder} misses. It includes guests of which the host has no record, because without a
  * coordinator none follows a VM that Windows or a person moves. Does no I/O. Not thread-safe.
  */
 public final class GuestLog {
@@ -140,7 +140,7 @@ public final class GuestLog {
         Optional<Instant> boot = bootedAt.filter(polledAt::isBefore);
         boolean hasNewBootId = !bootId.isEmpty() && !polledBootId.isEmpty() && !isSameBoot();
         boolean hasRebooted = isFirstPoll && (boot.isPresent() || hasNewBootId);
-        boolean hasGap = poll.at().isAfter(polledAt.plus(Watcher.GAP_MAX));
+        boolean hasGap = poll.at().isAfter(polledAt.plus(ShiftRecorder.GAP_MAX));
         for (VmId vm : List.copyOf(running.keySet())) {
             if (hasRebooted) {
                 end(vm, OutageCause.HOST_LOST, boot.filter(at -> poll.isWorking(vm)));

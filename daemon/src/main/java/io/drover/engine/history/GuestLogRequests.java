@@ -18,7 +18,7 @@ final class GuestLogRequests {
 
     private static final Duration RETRY = Duration.ofSeconds(10);
 
-    /** Limits the size of a watch after an election in a large cluster. */
+    /** Limits the size of a shift after an election in a large cluster. */
     private static final int AT_ONCE_MAX = 4;
 
     private final Map<NodeId, Instant> dueAt = new TreeMap<>();

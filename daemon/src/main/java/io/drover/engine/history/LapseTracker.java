@@ -23,7 +23,7 @@ final class LapseTracker {
     /** A planned outage becomes unplanned once the VM has been waiting to start for this long, except in a rolling update. */
     static final Duration START_TIME = Duration.ofMinutes(2);
 
-    /** A report on the current watch counts the time since a confirmation as uptime for at most this long. */
+    /** A report on the current shift counts the time since a confirmation as uptime for at most this long. */
     private static final Duration CONFIRMATION_AGE_MAX = Duration.ofSeconds(4);
 
     private final VmId id;
@@ -288,7 +288,7 @@ final class LapseTracker {
     private boolean mayBeOutOfStep(ClusterView view, Instant now) {
         Instant missed = missedAt.orElse(now);
         Instant polled = now.minus(VmWork.sinceOldestPoll(migrationHosts, view));
-        return migratingAt.plus(Watcher.GAP_MAX).isAfter(missed) && polled.isBefore(missed.plus(Watcher.GAP_MAX));
+        return migratingAt.plus(ShiftRecorder.GAP_MAX).isAfter(missed) && polled.isBefore(missed.plus(ShiftRecorder.GAP_MAX));
     }
 
     /** A lapse begins at the last confirmation. An unplanned outage keeps its first cause. */
@@ -306,7 +306,7 @@ final class LapseTracker {
     }
 
     private boolean isOverdue(Instant time) {
-        return time.isAfter(confirmedAt.plus(Watcher.GAP_MAX));
+        return time.isAfter(confirmedAt.plus(ShiftRecorder.GAP_MAX));
     }
 
     private Open unconfirmed() {
@@ -331,12 +331,12 @@ final class LapseTracker {
         return confirmedAt;
     }
 
-    /** Returns the lapse that has not ended yet, if any. It may have begun before the current watch. */
+    /** Returns the lapse that has not ended yet, if any. It may have begun before the current shift. */
     Optional<Lapse> current(Instant now) {
         boolean isUnconfirmed = lapse.isEmpty() && now.isAfter(confirmedAt.plus(CONFIRMATION_AGE_MAX));
         // While the signs go on, each poll would change the lapse.
         boolean haveSignsEnded = hasOutlivedFence
-                || now.isAfter(hostAliveAt.plus(RoleWork.HEARTBEATS).plus(Watcher.GAP_MAX));
+                || now.isAfter(hostAliveAt.plus(RoleWork.HEARTBEATS).plus(ShiftRecorder.GAP_MAX));
         return (isUnconfirmed ? Optional.of(unconfirmed()) : lapse)
                 .map(open -> new Lapse(
                         id.value(),
@@ -351,7 +351,7 @@ final class LapseTracker {
     /** Returns until when the host outlived its agent, if that is longer than the lapse itself shows. */
     private Optional<Instant> signOfLife(Open open) {
         boolean tellsMore = hasOutlivedFence
-                || hostAliveAt.isAfter(open.since.plus(Watcher.GAP_MAX))
+                || hostAliveAt.isAfter(open.since.plus(ShiftRecorder.GAP_MAX))
                 || (acquaintance != Acquaintance.CONFIRMED && hostAliveAt.isAfter(Instant.MIN));
         return Optional.of(hostAliveAt).filter(_ -> open.cause == OutageCause.UNSEEN && tellsMore);
     }

@@ -109,7 +109,7 @@ public final class Outages {
                 .toList();
     }
 
-    /** A VM may be removed while no coordinator watches, and its host's log then says no more of it. */
+    /** A VM may be removed while no coordinator records, and its host's log then says no more of it. */
     private List<PeriodMap.Part<DownReason>> whileMember(String vm, List<PeriodMap.Part<DownReason>> outages) {
         if (outages.isEmpty()) {
             return outages;
@@ -178,7 +178,7 @@ public final class Outages {
     private static Optional<PeriodMap.Part<DownReason>> around(Instant time, List<PeriodMap.Part<DownReason>> outages) {
         return outages.stream()
                 .filter(outage -> !outage.from().isAfter(time)
-                        && outage.to().plus(Watcher.GAP_MAX).isAfter(time))
+                        && outage.to().plus(ShiftRecorder.GAP_MAX).isAfter(time))
                 .reduce((earlier, later) -> later);
     }
 }

@@ -7,7 +7,7 @@ import io.drover.model.history.HostLog;
 import io.drover.model.history.Lapse;
 import io.drover.model.history.LostGuest;
 import io.drover.model.history.VmFact;
-import io.drover.model.history.Watch;
+import io.drover.model.history.Shift;
 import io.drover.model.text.NameOrder;
 import java.time.Instant;
 import java.util.BitSet;
@@ -24,16 +24,16 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Holds watches by VM, in a limited amount of memory. They may arrive in any order, and repeatedly. Not thread-safe. */
+/** Holds shifts by VM, in a limited amount of memory. They may arrive in any order, and repeatedly. Not thread-safe. */
 public final class ShiftIndex {
     /** About 80 MiB. An ordinary year of 8,000 VMs has a quarter of this. */
     private static final int ENTRIES_MAX = 3_000_000;
 
-    /** What a watch itself takes, in entries. */
+    /** What a shift itself takes, in entries. */
     private static final int HEAD_WEIGHT = 8;
 
     private final int entriesMax;
-    private final NavigableMap<Instant, Head> watches = new TreeMap<>();
+    private final NavigableMap<Instant, Head> shifts = new TreeMap<>();
     private final Map<String, VmHistory> vms = new HashMap<>();
     private final SortedSet<String> names = new TreeSet<>(NameOrder::compare);
 
@@ -44,10 +44,10 @@ public final class ShiftIndex {
     private Instant droppedUntil = Instant.EPOCH;
 
     /**
-     * A watch without its entries.
+     * A shift without its entries.
      *
-     * @param members by {@link VmHistory#number}; empty if the watch lists none
-     * @param weight the memory of the whole watch, in entries
+     * @param members by {@link VmHistory#number}; empty if the shift lists none
+     * @param weight the memory of the whole shift, in entries
      */
     record Head(
             Instant since,
@@ -65,17 +65,17 @@ public final class ShiftIndex {
         this.entriesMax = entriesMax;
     }
 
-    public static ShiftIndex of(Collection<Watch> watches) {
+    public static ShiftIndex of(Collection<Shift> shifts) {
         ShiftIndex index = new ShiftIndex();
-        watches.forEach(index::put);
+        shifts.forEach(index::put);
         return index;
     }
 
-    /** Takes a new watch, or a longer copy of one. The oldest watches give way if there is no room. */
-    public void put(Watch watch) {
-        Instant since = watch.since();
-        Instant until = watch.until();
-        Head known = watches.get(since);
+    /** Takes a new shift, or a longer copy of one. The oldest shifts give way if there is no room. */
+    public void put(Shift shift) {
+        Instant since = shift.since();
+        Instant until = shift.until();
+        Head known = shifts.get(since);
         if (known != null) {
             if (!until.isAfter(known.until)) {
                 return;
@@ -83,32 +83,32 @@ public final class ShiftIndex {
             remove(known);
         }
         int weight = HEAD_WEIGHT
-                + watch.lapses().size()
-                + watch.logged().runs().size()
-                + watch.logged().losses().size()
-                + watch.failovers().size()
-                + watch.added().size()
-                + watch.removed().size()
-                + watch.members().map(List::size).orElse(0) / 100;
+                + shift.lapses().size()
+                + shift.logged().runs().size()
+                + shift.logged().losses().size()
+                + shift.failovers().size()
+                + shift.added().size()
+                + shift.removed().size()
+                + shift.members().map(List::size).orElse(0) / 100;
         Head head = new Head(
                 since,
                 until,
-                watch.confirmedUntil(),
-                watch.tracksRemovals(),
-                watch.members().map(this::numbers),
+                shift.confirmedUntil(),
+                shift.tracksRemovals(),
+                shift.members().map(this::numbers),
                 weight);
-        watches.put(since, head);
-        addEntries(head, watch);
+        shifts.put(since, head);
+        addEntries(head, shift);
         entries += weight;
         if (entries > entriesMax) {
             dropOldest();
         }
     }
 
-    private void remove(Head watch) {
-        watches.remove(watch.since);
-        entries -= watch.weight;
-        vms.values().forEach(vm -> vm.removeIf(head -> head.since.equals(watch.since)));
+    private void remove(Head shift) {
+        shifts.remove(shift.since);
+        entries -= shift.weight;
+        vms.values().forEach(vm -> vm.removeIf(head -> head.since.equals(shift.since)));
     }
 
     /**
@@ -120,11 +120,11 @@ public final class ShiftIndex {
         if (end().filter(at::isAfter).isEmpty()) {
             return question.get();
         }
-        put(Watch.ofLogs(logs, at));
+        put(Shift.ofLogs(logs, at));
         try {
             return question.get();
         } finally {
-            remove(Objects.requireNonNull(watches.get(at)));
+            remove(Objects.requireNonNull(shifts.get(at)));
         }
     }
 
@@ -134,23 +134,23 @@ public final class ShiftIndex {
         return numbers;
     }
 
-    private void addEntries(Head head, Watch watch) {
+    private void addEntries(Head head, Shift shift) {
         Instant never = Instant.EPOCH;
-        watch.added().forEach((name, at) -> vm(name).add(head, VmFact.Membership.ADDED, at, at));
-        for (Lapse lapse : watch.lapses()) {
+        shift.added().forEach((name, at) -> vm(name).add(head, VmFact.Membership.ADDED, at, at));
+        for (Lapse lapse : shift.lapses()) {
             VmFact fact = lapse.withVm("").withSince(never).withUntil(Optional.empty());
-            vm(lapse.vm()).add(head, shared(fact), lapse.since(), lapse.until().orElse(watch.until()));
+            vm(lapse.vm()).add(head, shared(fact), lapse.since(), lapse.until().orElse(shift.until()));
         }
-        for (GuestRun run : watch.logged().runs()) {
+        for (GuestRun run : shift.logged().runs()) {
             vm(run.vm()).add(head, shared(run.withVm("").withSince(never).withUntil(never)), run.since(), run.until());
         }
-        for (LostGuest loss : watch.logged().losses()) {
+        for (LostGuest loss : shift.logged().losses()) {
             vm(loss.vm()).add(head, shared(loss.withVm("").withAt(never)), loss.at(), loss.at());
         }
-        for (DecidedFailover failover : watch.failovers()) {
+        for (DecidedFailover failover : shift.failovers()) {
             vm(failover.vm()).add(head, shared(failover.withVm("").withAt(never)), failover.at(), failover.at());
         }
-        watch.removed().forEach((name, at) -> vm(name).add(head, VmFact.Membership.REMOVED, at, at));
+        shift.removed().forEach((name, at) -> vm(name).add(head, VmFact.Membership.REMOVED, at, at));
     }
 
     private VmFact shared(VmFact fact) {
@@ -159,12 +159,12 @@ public final class ShiftIndex {
 
     /** Frees a tenth at a time, because it has to visit all entries. */
     private void dropOldest() {
-        while (entries > entriesMax - entriesMax / 10 && watches.size() > 1) {
-            Head oldest = watches.pollFirstEntry().getValue();
+        while (entries > entriesMax - entriesMax / 10 && shifts.size() > 1) {
+            Head oldest = shifts.pollFirstEntry().getValue();
             entries -= oldest.weight;
             droppedUntil = TimeOrder.later(droppedUntil, oldest.until);
         }
-        Instant first = watches.firstKey();
+        Instant first = shifts.firstKey();
         vms.values().forEach(vm -> vm.removeIf(head -> head.since.isBefore(first)));
     }
 
@@ -184,21 +184,21 @@ public final class ShiftIndex {
         return List.copyOf(names);
     }
 
-    /** Returns the watches, oldest first. */
-    List<Head> watches() {
-        return List.copyOf(watches.values());
+    /** Returns the shifts, oldest first. */
+    List<Head> shifts() {
+        return List.copyOf(shifts.values());
     }
 
-    /** Returns when the latest watch ends; empty if there is none. */
+    /** Returns when the latest shift ends; empty if there is none. */
     public Optional<Instant> end() {
-        return watches.values().stream().map(Head::until).reduce(TimeOrder::later);
+        return shifts.values().stream().map(Head::until).reduce(TimeOrder::later);
     }
 
-    /** Returns the periods whose watches need not be fetched again. */
+    /** Returns the periods whose shifts need not be fetched again. */
     public List<PeriodMap.Part<Boolean>> known() {
         PeriodMap<Boolean> known = new PeriodMap<>();
         known.put(Instant.EPOCH, droppedUntil, true);
-        watches.values().forEach(watch -> known.put(watch.since, watch.until, true));
+        shifts.values().forEach(shift -> known.put(shift.since, shift.until, true));
         return known.parts();
     }
 }

@@ -9,48 +9,48 @@ import java.util.Set;
 /** Reads each VM's timeline from an index, up to a time. The index must not change meanwhile. Not thread-safe. */
 public final class Timelines {
     private final ShiftIndex index;
-    private final List<ShiftIndex.Head> watches;
+    private final List<ShiftIndex.Head> shifts;
     private final List<PeriodMap.Part<DownReason>> gaps;
     private final Instant until;
     private final Instant lastSeen;
 
-    /** Takes an index that has at least one watch. */
+    /** Takes an index that has at least one shift. */
     public Timelines(ShiftIndex index, Instant until) {
         this.index = index;
-        this.watches = index.watches();
+        this.shifts = index.shifts();
         this.until = until;
         PeriodMap<DownReason> unwatched = new PeriodMap<>();
         Instant seen = firstSeen();
         Instant confirmed = seen;
-        for (ShiftIndex.Head watch : watches) {
-            // Only a watch that continues the previous one knows what became of that one's last seconds.
-            if (!watch.since().equals(seen)) {
-                unwatched.put(confirmed, watch.since(), DownReason.UNKNOWN);
+        for (ShiftIndex.Head shift : shifts) {
+            // Only a shift that continues the previous one knows what became of that one's last seconds.
+            if (!shift.since().equals(seen)) {
+                unwatched.put(confirmed, shift.since(), DownReason.UNKNOWN);
             }
-            seen = TimeOrder.later(seen, watch.until());
-            confirmed = TimeOrder.later(confirmed, watch.confirmedUntil());
+            seen = TimeOrder.later(seen, shift.until());
+            confirmed = TimeOrder.later(confirmed, shift.confirmedUntil());
         }
-        unwatched.put(until.isAfter(seen.plus(Watcher.GAP_MAX)) ? confirmed : seen, until, DownReason.UNKNOWN);
+        unwatched.put(until.isAfter(seen.plus(ShiftRecorder.GAP_MAX)) ? confirmed : seen, until, DownReason.UNKNOWN);
         this.gaps = unwatched.parts();
         this.lastSeen = seen;
     }
 
-    /** Returns the outages that began before a time; empty if the index has no watch. */
+    /** Returns the outages that began before a time; empty if the index has no shift. */
     public static Optional<Outages> outagesOf(ShiftIndex index, Instant until) {
         return index.end().map(end -> new Timelines(index, TimeOrder.earlier(end, until)).outages());
     }
 
-    /** Returns when the first watch began. */
+    /** Returns when the first shift began. */
     public Instant firstSeen() {
-        return watches.getFirst().since();
+        return shifts.getFirst().since();
     }
 
-    /** Returns when the last watch ended. */
+    /** Returns when the last shift ended. */
     public Instant lastSeen() {
         return lastSeen;
     }
 
-    /** Returns these VMs and all that a watch names, sorted by name. */
+    /** Returns these VMs and all that a shift names, sorted by name. */
     public List<String> namesWith(Set<String> current) {
         current.forEach(index::vm);
         return index.names();
@@ -58,7 +58,7 @@ public final class Timelines {
 
     /** Returns when a VM was in the cluster, given whether it is now. */
     public PeriodMap<Boolean> membership(String vm, boolean isCurrent) {
-        return VmMemberships.of(index.vm(vm), watches, isCurrent);
+        return VmMemberships.of(index.vm(vm), shifts, isCurrent);
     }
 
     public VmTimeline of(String vm) {

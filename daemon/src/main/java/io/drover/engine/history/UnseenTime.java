@@ -146,7 +146,7 @@ final class UnseenTime {
         Instant start = outage.filter(found -> before.isEmpty() && isHostLost(found))
                 .map(found -> lastSignOfLife(found.host(), gap))
                 .orElse(gap.from());
-        if (!start.isAfter(gap.from().plus(Watcher.GAP_MAX))) {
+        if (!start.isAfter(gap.from().plus(ShiftRecorder.GAP_MAX))) {
             // As between two polls, so short a time is uptime. The outage then begins alike with and without the host's
             // log.
             down.remove(gap.from(), start);
@@ -163,14 +163,14 @@ final class UnseenTime {
                 // A registration that was off during the last run is a stale one, and shows nothing.
                 .filter(since -> since.isAfter(last.until()) && !last.host().equals(starts.get(gap.to())))
                 .map(since -> TimeOrder.later(since, gap.from()))
-                .filter(since -> since.plus(Watcher.GAP_MAX).isBefore(gap.to()))
+                .filter(since -> since.plus(ShiftRecorder.GAP_MAX).isBefore(gap.to()))
                 .ifPresent(since -> down.put(since, gap.to(), new DownReason(OutageCause.NOT_STARTED, last.host())));
     }
 
     /** Returns how long a host is known to have outlived its last report in a gap. */
     private Instant lastSignOfLife(String host, PeriodMap.Part<DownReason> gap) {
         NavigableSet<Instant> signs = signsOf(host).subSet(gap.from(), false, gap.to(), true);
-        return Optional.ofNullable(signs.higher(gap.from().plus(Watcher.GAP_MAX)))
+        return Optional.ofNullable(signs.higher(gap.from().plus(ShiftRecorder.GAP_MAX)))
                 .or(() -> signs.stream().findFirst())
                 .orElse(gap.from());
     }
@@ -261,7 +261,7 @@ final class UnseenTime {
         String lastHost = runEndingAt(gap.from()).map(GuestRun::host).orElse("");
         return losses.stream()
                 // No host is given up as quickly as a guest migrates.
-                .filter(_ -> gap.length().compareTo(Watcher.GAP_MAX) > 0)
+                .filter(_ -> gap.length().compareTo(ShiftRecorder.GAP_MAX) > 0)
                 .filter(loss -> loss.at().isAfter(gap.from())
                         && loss.at().isBefore(gap.to().plus(SHORT)))
                 .filter(loss -> lastHost.isEmpty() || lastHost.equals(loss.host()))

@@ -23,7 +23,7 @@ final class VmHistory {
     /** Numbers the VM in {@link ShiftIndex.Head#members}. */
     private final int number;
 
-    private ShiftIndex.Head[] watches = {};
+    private ShiftIndex.Head[] shifts = {};
     private VmFact[] facts = {};
     private long[] sinceNanos = {};
     private long[] untilNanos = {};
@@ -31,13 +31,13 @@ final class VmHistory {
     private SoftReference<CachedTimeline> cache = new SoftReference<>(null);
 
     /**
-     * One statement of a watch.
+     * One statement of a shift.
      *
      * @param fact without its VM and its period, so that entries can share it
      */
-    record Entry(ShiftIndex.Head watch, VmFact fact, Instant since, Instant until) {
+    record Entry(ShiftIndex.Head shift, VmFact fact, Instant since, Instant until) {
 
-        /** Whether this makes an earlier entry needless. Each watch repeats the lapses that still last. */
+        /** Whether this makes an earlier entry needless. Each shift repeats the lapses that still last. */
         boolean continues(Entry earlier) {
             return since.equals(earlier.since) && fact.equals(earlier.fact) && !until.isBefore(earlier.until);
         }
@@ -53,11 +53,11 @@ final class VmHistory {
         return number;
     }
 
-    void add(ShiftIndex.Head watch, VmFact fact, Instant since, Instant until) {
+    void add(ShiftIndex.Head shift, VmFact fact, Instant since, Instant until) {
         if (size == facts.length) {
             resizeWithRoomToGrow();
         }
-        watches[size] = watch;
+        shifts[size] = shift;
         facts[size] = fact;
         sinceNanos[size] = nanos(since);
         untilNanos[size] = nanos(until);
@@ -71,7 +71,7 @@ final class VmHistory {
 
     private void resizeWithRoomToGrow() {
         int room = size + size / 4 + 4;
-        watches = Arrays.copyOf(watches, room);
+        shifts = Arrays.copyOf(shifts, room);
         facts = Arrays.copyOf(facts, room);
         sinceNanos = Arrays.copyOf(sinceNanos, room);
         untilNanos = Arrays.copyOf(untilNanos, room);
@@ -80,8 +80,8 @@ final class VmHistory {
     void removeIf(Predicate<ShiftIndex.Head> isDropped) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
-            if (!isDropped.test(watches[i])) {
-                watches[kept] = watches[i];
+            if (!isDropped.test(shifts[i])) {
+                shifts[kept] = shifts[i];
                 facts[kept] = facts[i];
                 sinceNanos[kept] = sinceNanos[i];
                 untilNanos[kept] = untilNanos[i];
@@ -99,21 +99,21 @@ final class VmHistory {
         return Arrays.stream(facts, 0, size).anyMatch(DecidedFailover.class::isInstance);
     }
 
-    /** Returns the entries in the order of their watches, and within one watch as they were added. */
+    /** Returns the entries in the order of their shifts, and within one shift as they were added. */
     List<Entry> entries() {
         List<Entry> entries = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
             entries.add(new Entry(
-                    watches[i],
+                    shifts[i],
                     facts[i],
                     Instant.EPOCH.plusNanos(sinceNanos[i]),
                     Instant.EPOCH.plusNanos(untilNanos[i])));
         }
-        entries.sort(Comparator.comparing(entry -> entry.watch().since()));
+        entries.sort(Comparator.comparing(entry -> entry.shift().since()));
         return entries;
     }
 
-    /** Returns the VM's timeline, which is kept until its entries or the gaps between watches change. */
+    /** Returns the VM's timeline, which is kept until its entries or the gaps between shifts change. */
     VmTimeline timeline(List<PeriodMap.Part<DownReason>> gaps) {
         CachedTimeline known = cache.get();
         if (known == null || !known.gaps.equals(gaps)) {

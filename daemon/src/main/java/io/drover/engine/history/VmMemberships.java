@@ -14,7 +14,7 @@ final class VmMemberships {
     /** While the VM is a member, the last time at which it is known to have been one. */
     private @Nullable Instant memberAt;
 
-    /** Since when the VM may have been a member although no watch names it. */
+    /** Since when the VM may have been a member although no shift names it. */
     private Instant unlistedSince = Instant.MIN;
 
     private VmMemberships() {}
@@ -22,33 +22,33 @@ final class VmMemberships {
     /**
      * Returns a timeline that has a value while the VM was in the cluster.
      *
-     * @param watches oldest first
+     * @param shifts oldest first
      * @param isCurrent whether the VM is in the cluster now
      */
-    static PeriodMap<Boolean> of(VmHistory vm, List<ShiftIndex.Head> watches, boolean isCurrent) {
+    static PeriodMap<Boolean> of(VmHistory vm, List<ShiftIndex.Head> shifts, boolean isCurrent) {
         VmMemberships found = new VmMemberships();
-        found.read(vm, watches);
+        found.read(vm, shifts);
         found.listed(isCurrent, found.unlistedSince);
         return found.periods;
     }
 
-    private void read(VmHistory vm, List<ShiftIndex.Head> watches) {
+    private void read(VmHistory vm, List<ShiftIndex.Head> shifts) {
         List<VmHistory.Entry> entries = vm.entries();
         int next = 0;
-        for (ShiftIndex.Head watch : watches) {
+        for (ShiftIndex.Head shift : shifts) {
             // A deposed coordinator may watch on for a moment, and still lists the VMs that its successor removes.
-            boolean isOutdated = watch.until().isBefore(unlistedSince);
+            boolean isOutdated = shift.until().isBefore(unlistedSince);
             boolean hadList = !unlistedSince.equals(Instant.MIN);
-            if (watch.members().isPresent() && !isOutdated) {
-                listed(watch.members().get().get(vm.number()), hadList ? watch.since() : Instant.MIN);
+            if (shift.members().isPresent() && !isOutdated) {
+                listed(shift.members().get().get(vm.number()), hadList ? shift.since() : Instant.MIN);
             }
-            while (next < entries.size() && entries.get(next).watch().since().equals(watch.since())) {
+            while (next < entries.size() && entries.get(next).shift().since().equals(shift.since())) {
                 read(entries.get(next++), isOutdated);
             }
-            if (watch.tracksRemovals() && !isOutdated) {
-                stayedUntil(watch.until());
-                if (watch.members().isPresent() || hadList) {
-                    unlistedSince = watch.until();
+            if (shift.tracksRemovals() && !isOutdated) {
+                stayedUntil(shift.until());
+                if (shift.members().isPresent() || hadList) {
+                    unlistedSince = shift.until();
                 }
             }
         }

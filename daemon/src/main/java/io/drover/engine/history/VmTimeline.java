@@ -38,7 +38,7 @@ public final class VmTimeline {
     /** Until when each of its hosts was known to run, in each time without reports. */
     private final NavigableMap<Instant, String> signsOfLife = new TreeMap<>();
 
-    /** Takes the VM's entries in order, and the times without a watch. */
+    /** Takes the VM's entries in order, and the times without a shift. */
     VmTimeline(List<VmHistory.Entry> entries, List<PeriodMap.Part<DownReason>> gaps) {
         ReportedRuns runs = new ReportedRuns();
         gaps.forEach(gap -> down.put(gap.from(), gap.to(), gap.value()));

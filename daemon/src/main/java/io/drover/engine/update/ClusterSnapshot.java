@@ -166,13 +166,13 @@ public record ClusterSnapshot(
     /**
      * A clustered VM.
      *
-     * @param watchedOn its node, if the cluster only watches it
+     * @param monitoredOn its node, if the cluster only watches it
      * @param isMobile whether nothing about the VM itself keeps it on its host
      * @param isPinned whether its settings rule out every live migration, or expect a role to be unable to leave
      */
     public record Vm(
             String name,
-            Optional<NodeId> watchedOn,
+            Optional<NodeId> monitoredOn,
             boolean isMobile,
             boolean isPinned,
             boolean mayUsePlannedFailover,

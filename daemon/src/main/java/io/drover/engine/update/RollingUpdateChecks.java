@@ -84,7 +84,7 @@ record RollingUpdateChecks(ClusterSnapshot cluster, NodeId node) {
     Optional<Finding<UpdateWait>> lackOfRoom(StepResult.Tried dryRun) {
         Set<String> staying =
                 dryRun.staying().stream().map(StepResult.Staying::vm).collect(Collectors.toSet());
-        return lackOfRoom(vm -> vm.isMobile() && vm.watchedOn().isEmpty() && staying.contains(vm.name()));
+        return lackOfRoom(vm -> vm.isMobile() && vm.monitoredOn().isEmpty() && staying.contains(vm.name()));
     }
 
     private Optional<Finding<UpdateWait>> lackOfRoom(Predicate<ClusterSnapshot.Vm> needsHost) {
@@ -141,7 +141,7 @@ record RollingUpdateChecks(ClusterSnapshot cluster, NodeId node) {
     /** Returns the host's VMs that neither Drover nor Windows moves. */
     private List<String> unmovedVms() {
         Stream<String> watched = cluster.vms().stream()
-                .filter(vm -> vm.watchedOn().equals(Optional.of(node)))
+                .filter(vm -> vm.monitoredOn().equals(Optional.of(node)))
                 .map(ClusterSnapshot.Vm::name);
         return Stream.concat(host().otherVms().stream(), watched)
                 .filter(vm -> !host().windows().roles().contains(vm))

@@ -13,7 +13,7 @@ import io.drover.hyperv.host.MigrationServiceSettings;
 import io.drover.hyperv.moves.MovabilityChecks;
 import io.drover.hyperv.setup.HostView;
 import io.drover.hyperv.setup.MoveTarget;
-import io.drover.hyperv.setup.MoveTrial;
+import io.drover.hyperv.setup.Movability;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import java.time.Clock;
@@ -162,7 +162,7 @@ public final class HostAdministration implements AutoCloseable {
      * @return the objections to individual VMs, followed by the result for the pair of hosts
      * @throws HypervisorException if this host cannot be queried
      */
-    public List<MoveTrial> trials(HostView source, MoveTarget target) {
+    public List<Movability> trials(HostView source, MoveTarget target) {
         return new MovabilityChecks(calls, inventory, source, target).run();
     }
 

@@ -9,8 +9,8 @@ import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.setup.HostView;
 import io.drover.hyperv.setup.MoveTarget;
-import io.drover.hyperv.setup.MoveTrial;
-import io.drover.hyperv.setup.MoveTrial.Outcome;
+import io.drover.hyperv.setup.Movability;
+import io.drover.hyperv.setup.Movability.Outcome;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.vm.GuestState;
 import java.time.Duration;
@@ -72,7 +72,7 @@ public final class MovabilityChecks {
      *
      * @throws HypervisorException if the source cannot be queried
      */
-    public List<MoveTrial> run() {
+    public List<Movability> run() {
         List<SystemFacts> all = inventory.systems();
         List<SystemFacts> candidates = all.stream()
                 .filter(each -> each.hasMemory() || each.state() == GuestState.OFF)
@@ -88,21 +88,21 @@ public final class MovabilityChecks {
                     : "no VM of the source is running, paused or off (it has " + all.size() + ")";
             return List.of(trial(Outcome.NOT_TRIED, "", why, ""));
         }
-        List<MoveTrial> own = new ArrayList<>();
+        List<Movability> own = new ArrayList<>();
         for (SystemFacts each : candidates) {
-            MoveTrial trial = trial(each);
+            Movability trial = trial(each);
             if (trial.outcome() != Outcome.OWN_OBSTACLE) {
                 own.add(trial);
                 return Collections.unmodifiableList(own);
             }
             own.add(trial);
         }
-        MoveTrial first = own.remove(0);
+        Movability first = own.remove(0);
         own.add(trial(Outcome.IMPOSSIBLE, first.vm(), first.text(), first.remedy()));
         return Collections.unmodifiableList(own);
     }
 
-    private MoveTrial trial(SystemFacts vm) {
+    private Movability trial(SystemFacts vm) {
         MoveRequest request =
                 MoveRequest.plain(calls, vm.guid(), Optional.of(new Endpoint(target.fullName(), List.of())));
         HostVerdict verdict = HostVerdict.of(
@@ -132,7 +132,7 @@ public final class MovabilityChecks {
                 && target.switches().containsAll(new Connections(calls, Map.of()).of(vm.guid()));
     }
 
-    private MoveTrial trial(Outcome outcome, String vm, String text, String remedy) {
-        return new MoveTrial(source.fullName(), target.fullName(), outcome, vm, text, remedy);
+    private Movability trial(Outcome outcome, String vm, String text, String remedy) {
+        return new Movability(source.fullName(), target.fullName(), outcome, vm, text, remedy);
     }
 }

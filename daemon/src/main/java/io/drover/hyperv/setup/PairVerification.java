@@ -32,7 +32,7 @@ final class PairVerification {
      *
      * @param trials the trial moves; those of other pairs are ignored
      */
-    static List<Finding<String>> of(HostView source, MoveTarget target, List<MoveTrial> trials) {
+    static List<Finding<String>> of(HostView source, MoveTarget target, List<Movability> trials) {
         PairVerification pair = new PairVerification(source, target);
         pair.versions();
         pair.vmVersions();
@@ -174,7 +174,7 @@ final class PairVerification {
         }
     }
 
-    private void trial(MoveTrial trial) {
+    private void trial(Movability trial) {
         Effect effect = switch (trial.outcome()) {
             case POSSIBLE -> Effect.NONE;
             case OWN_OBSTACLE -> Effect.WARNS;
@@ -189,7 +189,7 @@ final class PairVerification {
                 trial.text() + ": it was not tested whether the source may act for its caller there (delegation),"
                         + " whether it reaches the target by name and at TCP 6600, and the storage of VMs";
         };
-        String remedy = trial.outcome() == MoveTrial.Outcome.NOT_TRIED ? TRY_WITH : trial.remedy();
+        String remedy = trial.outcome() == Movability.Outcome.NOT_TRIED ? TRY_WITH : trial.remedy();
         findings.add(Finding.of("trial move", effect, text, remedy)
                 .about(trial.source())
                 .withPeer(trial.target()));

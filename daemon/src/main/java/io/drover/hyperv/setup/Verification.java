@@ -33,7 +33,7 @@ public final class Verification {
      * @param hosts the hosts that answered
      * @param trials the trial moves between them
      */
-    public static List<Finding<String>> of(List<HostView> hosts, List<MoveTrial> trials) {
+    public static List<Finding<String>> of(List<HostView> hosts, List<Movability> trials) {
         Verification verification = new Verification();
         hosts.forEach(verification::host);
         for (HostView source : hosts) {
@@ -47,7 +47,7 @@ public final class Verification {
     }
 
     /** Returns the findings for one host, and then for its moves to each target. */
-    public static List<Finding<String>> of(HostView source, List<MoveTarget> targets, List<MoveTrial> trials) {
+    public static List<Finding<String>> of(HostView source, List<MoveTarget> targets, List<Movability> trials) {
         Verification verification = new Verification();
         verification.host(source);
         targets.forEach(target -> verification.findings.addAll(PairVerification.of(source, target, trials)));

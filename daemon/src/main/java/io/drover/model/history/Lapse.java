@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * A time in which a coordinator found a VM down, or did not see it.
  *
- * @param until empty if it lasts to the end of its watch
+ * @param until empty if it lasts to the end of its shift
  * @param host where the VM was when it began; may be empty
  * @param backOn where the VM worked again; empty if the lapse ended otherwise
  * @param hostAliveUntil for unseen time: the host's last sign of life, before which it cannot have failed

@@ -186,9 +186,9 @@ final class ActionRunner {
         loop.when(guests.poll(), (found, failure) -> {
             if (failure != null) {
                 log.detail(() -> "the hypervisor could not be queried: " + failure.getMessage());
-                back.accept(new NodeEvent.LookFailed(id, String.valueOf(failure.getMessage())));
+                back.accept(new NodeEvent.PollFailed(id, String.valueOf(failure.getMessage())));
             } else {
-                back.accept(new NodeEvent.Looked(id, List.copyOf(found)));
+                back.accept(new NodeEvent.Polled(id, List.copyOf(found)));
                 eras.advance();
             }
         });

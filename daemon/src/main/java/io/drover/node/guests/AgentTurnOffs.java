@@ -69,14 +69,14 @@ final class AgentTurnOffs {
     }
 
     /** Adds the noted turn-offs to a poll, and removes the notes of guests that have outlasted theirs. */
-    NodeEvent.Looked withNotes(NodeEvent.Looked poll) {
+    NodeEvent.Polled withNotes(NodeEvent.Polled poll) {
         Set<VmId> noted = notes.among(lease.guests().entries().keySet());
         if (poll.id() == pollId) {
             poll.guests().stream()
                     .filter(guest -> guest.state() == GuestState.RUNNING && noted.contains(guest.vm()))
                     .forEach(guest -> notes.removeIfOver(guest.vm(), polledAt));
         }
-        return new NodeEvent.Looked(poll.id(), poll.guests(), noted);
+        return new NodeEvent.Polled(poll.id(), poll.guests(), noted);
     }
 
     /** A turn-off that has been answered does not explain why the guest goes off after this start. */

@@ -303,7 +303,7 @@ public final class GuestKeeper {
     }
 
     private void give(NodeEvent event) {
-        if (event instanceof NodeEvent.Looked looked) {
+        if (event instanceof NodeEvent.Polled looked) {
             looked.guests().stream()
                     .filter(guest -> guest.state() == GuestState.SAVED)
                     .map(GuestStatus::vm)
@@ -313,10 +313,10 @@ public final class GuestKeeper {
                             .ifPresent(ago -> give(new NodeEvent.SaveWasAsked(vm, ago))));
         }
         List<GuestStatus> before =
-                event instanceof NodeEvent.Looked ? core.facts().guests() : List.of();
+                event instanceof NodeEvent.Polled ? core.facts().guests() : List.of();
         List<NodeDecision> decisions =
-                core.on(event instanceof NodeEvent.Looked looked ? turnOffs.withNotes(looked) : event, loop.instant());
-        if (event instanceof NodeEvent.Looked looked) {
+                core.on(event instanceof NodeEvent.Polled looked ? turnOffs.withNotes(looked) : event, loop.instant());
+        if (event instanceof NodeEvent.Polled looked) {
             poll.answered(looked, others.diskEffects());
             lease.guestsAre(looked.guests());
         }
@@ -324,7 +324,7 @@ public final class GuestKeeper {
         if (isNews(event, decisions, before)) {
             others.changed();
         }
-        if (event instanceof NodeEvent.Looked looked) {
+        if (event instanceof NodeEvent.Polled looked) {
             hasReportedPoll = true;
             lease.heldForLease(looked.guests()).forEach(vm -> give(new NodeEvent.HeldForLease(vm)));
         }
@@ -336,7 +336,7 @@ public final class GuestKeeper {
      * @param before for a poll, the guests before it
      */
     private boolean isNews(NodeEvent event, List<NodeDecision> decisions, List<GuestStatus> before) {
-        if (event instanceof NodeEvent.Looked) {
+        if (event instanceof NodeEvent.Polled) {
             return !decisions.isEmpty()
                     || !hasReportedPoll
                     || !before.equals(core.facts().guests());
@@ -393,8 +393,8 @@ public final class GuestKeeper {
     }
 
     /** Returns whether the hypervisor has been polled. */
-    public boolean hasLooked() {
-        return core.facts().hasLooked();
+    public boolean hasPolled() {
+        return core.facts().hasPolled();
     }
 
     /** Returns the last successful poll of the hypervisor. Thread-safe. */
@@ -410,9 +410,9 @@ public final class GuestKeeper {
         return poll.recent();
     }
 
-    /** See {@link NodeFacts#whyNotLooked}. */
-    public Optional<String> whyNotLooked() {
-        return core.facts().whyNotLooked();
+    /** See {@link NodeFacts#whyNotPolled}. */
+    public Optional<String> whyNotPolled() {
+        return core.facts().whyNotPolled();
     }
 
     /** Returns each guest's last status from the hypervisor. */

@@ -45,7 +45,7 @@ final class LatestPoll {
     }
 
     /** Call this after the core has handled the answer, because the core decides which guest is which VM. */
-    void answered(NodeEvent.Looked answer, BiFunction<VmSpec, GuestStatus, GuestStatus> diskEffects) {
+    void answered(NodeEvent.Polled answer, BiFunction<VmSpec, GuestStatus, GuestStatus> diskEffects) {
         if (answer.id() != requestId) {
             return;
         }

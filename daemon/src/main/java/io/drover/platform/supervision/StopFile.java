@@ -42,7 +42,7 @@ public final class StopFile {
     }
 
     /** Returns false for a process that is still starting, or that an agent up to 0.5.0 has left running. */
-    boolean isWatchedBy(ProcessHandle process) throws IOException {
+    boolean isPolledBy(ProcessHandle process) throws IOException {
         return new ProcessMark(listening)
                 .findInSameBoot()
                 .filter(found -> found.pid() == process.pid())
@@ -51,7 +51,7 @@ public final class StopFile {
 
     /** Asks the process to stop, and returns whether it will notice. */
     boolean request(ProcessHandle process) throws IOException {
-        boolean isWatched = isWatchedBy(process);
+        boolean isWatched = isPolledBy(process);
         if (isWatched) {
             SharedFiles.replace(listening, requested);
         }

@@ -109,7 +109,7 @@ public final class Supervisor implements AutoCloseable {
      */
     public synchronized void startStoppable() throws IOException {
         Optional<ProcessHandle> left = mark.find();
-        boolean isOutdated = left.isPresent() && !stopFile.isWatchedBy(left.get());
+        boolean isOutdated = left.isPresent() && !stopFile.isPolledBy(left.get());
         start();
         if (isOutdated) {
             replace("it takes no stop requests, as in releases up to 0.5.0");

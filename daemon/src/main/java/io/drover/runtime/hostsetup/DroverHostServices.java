@@ -14,7 +14,7 @@ import io.drover.hyperv.setup.DelegationScript;
 import io.drover.hyperv.setup.HostView;
 import io.drover.hyperv.setup.HypervisorHost;
 import io.drover.hyperv.setup.MoveTarget;
-import io.drover.hyperv.setup.MoveTrial;
+import io.drover.hyperv.setup.Movability;
 import io.drover.hyperv.setup.Verification;
 import io.drover.hyperv.testfailover.LocalMachine;
 import io.drover.hyperv.wsman.CimException;
@@ -191,8 +191,8 @@ public final class DroverHostServices implements HostServices {
         return verification.build();
     }
 
-    private static List<MoveTrial> trials(List<HostView> views, List<HypervisorConfig.Hyperv> hosts) {
-        List<MoveTrial> trials = new ArrayList<>();
+    private static List<Movability> trials(List<HostView> views, List<HypervisorConfig.Hyperv> hosts) {
+        List<Movability> trials = new ArrayList<>();
         for (int i = 0; i < hosts.size(); i++) {
             HostView source = views.get(i);
             try (HostAdministration host = HostAdministration.of(hosts.get(i))) {
@@ -207,13 +207,13 @@ public final class DroverHostServices implements HostServices {
     }
 
     /** A host that just answered may be gone now. The findings for the others still count. */
-    static List<MoveTrial> trials(HostAdministration host, HostView source, MoveTarget target) {
+    static List<Movability> trials(HostAdministration host, HostView source, MoveTarget target) {
         try {
             return host.trials(source, target);
         } catch (HypervisorException e) {
             String text = "the source could not be asked: " + e.getMessage();
-            return List.of(new MoveTrial(
-                    source.fullName(), target.fullName(), MoveTrial.Outcome.IMPOSSIBLE, "", text, e.remedy()));
+            return List.of(new Movability(
+                    source.fullName(), target.fullName(), Movability.Outcome.IMPOSSIBLE, "", text, e.remedy()));
         }
     }
 

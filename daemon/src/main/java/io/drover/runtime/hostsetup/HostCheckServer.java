@@ -5,7 +5,7 @@ import io.drover.config.WantedSettings;
 import io.drover.hyperv.administration.HostAdministration;
 import io.drover.hyperv.setup.HostView;
 import io.drover.hyperv.setup.MoveTarget;
-import io.drover.hyperv.setup.MoveTrial;
+import io.drover.hyperv.setup.Movability;
 import io.drover.hyperv.setup.Verification;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.proto.v1.CheckHostRequest;
@@ -56,7 +56,7 @@ public final class HostCheckServer extends HostCheckServiceGrpc.HostCheckService
             List<MoveTarget> targets = request.getTargetsList().stream()
                     .map(HostCheckServer::target)
                     .toList();
-            List<MoveTrial> trials = targets.stream()
+            List<Movability> trials = targets.stream()
                     .flatMap(target -> DroverHostServices.trials(host, own, target).stream())
                     .toList();
             return HostVerification.newBuilder()

@@ -136,7 +136,7 @@ public final class EnsembleServer {
             join.setDaemon(true);
             join.start();
         }
-        watchForLaterEra(member, forcing);
+        pollForLaterEra(member, forcing);
         purge.start();
         try {
             peer.runFromConfig(config);
@@ -148,7 +148,7 @@ public final class EnsembleServer {
     }
 
     /** Elections involve only the members, and a leader ignores them, so neither would reveal that others were forced. */
-    private static void watchForLaterEra(QuorumPeer member, EnsembleForcing forcing) {
+    private static void pollForLaterEra(QuorumPeer member, EnsembleForcing forcing) {
         Runnable poll = () -> {
             try {
                 // A follower leaves the question to its leader.

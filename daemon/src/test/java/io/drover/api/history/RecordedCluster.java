@@ -8,7 +8,7 @@ import io.drover.engine.coordinator.FakeHost;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.history.GuestLog;
-import io.drover.engine.history.Watcher;
+import io.drover.engine.history.ShiftRecorder;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
@@ -30,7 +30,7 @@ public final class RecordedCluster {
     private final ClusterModel cluster;
     private final Map<Timestamp, Watch> watches = new HashMap<>();
     private final Map<NodeId, GuestLog> logs = new HashMap<>();
-    private final Watcher watcher = new Watcher();
+    private final ShiftRecorder watcher = new ShiftRecorder();
 
     public RecordedCluster(ClusterModel cluster) {
         this.cluster = cluster;

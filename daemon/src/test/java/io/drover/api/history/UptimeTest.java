@@ -14,7 +14,7 @@ import io.drover.engine.coordinator.status.HealthChanges;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.history.GuestLog;
-import io.drover.engine.history.Watcher;
+import io.drover.engine.history.ShiftRecorder;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -61,7 +61,7 @@ class UptimeTest {
     private ClusterModel cluster =
             ClusterModel.of(3).running("web", "hv2", 4).running("db", "hv3", 4).ticks(4);
     private final Map<Timestamp, Watch> watches = new HashMap<>();
-    private Watcher watcher = new Watcher();
+    private ShiftRecorder watcher = new ShiftRecorder();
 
     private final Map<NodeId, GuestLog> logs = new HashMap<>();
 
@@ -135,7 +135,7 @@ class UptimeTest {
         cluster.host("hv2").powerOff();
         if (isCoordinatorLostToo) {
             cluster.skip(Duration.ofSeconds(8)).newCoordinator();
-            watcher = new Watcher();
+            watcher = new ShiftRecorder();
         }
         passUntilRunning("web", "hv2");
         Duration down = Duration.between(death, cluster.now());

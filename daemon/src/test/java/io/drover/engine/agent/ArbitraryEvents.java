@@ -195,7 +195,7 @@ final class ArbitraryEvents {
             case NodeDecision.Poll poll -> {
                 List<GuestStatus> all = new ArrayList<>(guests.values());
                 all.addAll(lookalikes.values());
-                yield oneIn(15) ? new NodeEvent.LookFailed(poll.id(), "away") : new NodeEvent.Looked(poll.id(), all);
+                yield oneIn(15) ? new NodeEvent.PollFailed(poll.id(), "away") : new NodeEvent.Polled(poll.id(), all);
             }
             case NodeDecision.TakeSurvey survey -> {
                 List<HostedVm> all = guests.values().stream().map(HostedVm::of).toList();

@@ -108,7 +108,7 @@ class NodeCoreMigrationTest extends NodeCoreFixture {
         world.now = world.now.plusSeconds(1);
         world.give(new NodeEvent.Tick());
         GuestStatus held = new GuestStatus(VM, GuestState.PAUSED, 1, true, "", "", "", false);
-        world.give(new NodeEvent.Looked(world.next(NodeDecision.Poll.class).id(), List.of(held)));
+        world.give(new NodeEvent.Polled(world.next(NodeDecision.Poll.class).id(), List.of(held)));
         assertThat(world.isAsked(NodeDecision.Call.class)).isFalse();
 
         world.become(LeaseState.ENDING);

@@ -36,7 +36,7 @@ final class NodeWorldHypervisor {
                 .withLastCrash(world.lastCrash)
                 .withIsEndingUnknown(world.isEndingUnknown && state == GuestState.OFF)
                 .withVitals(state.isInMemory() ? world.vitals : Vitals.UNKNOWN)));
-        return new NodeEvent.Looked(poll.id(), seen);
+        return new NodeEvent.Polled(poll.id(), seen);
     }
 
     NodeEvent call(NodeDecision.Call decision) {

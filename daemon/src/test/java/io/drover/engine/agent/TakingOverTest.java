@@ -115,9 +115,9 @@ class TakingOverTest {
     void noMigrationIsAcceptedBeforeTheAssignmentsAreRead() {
         world.isStoreAway = true;
         world.start(Optional.empty());
-        assertThat(world.core.facts().hasLooked()).isFalse();
+        assertThat(world.core.facts().hasPolled()).isFalse();
         world.settle();
-        assertThat(world.core.facts().hasLooked()).isTrue();
+        assertThat(world.core.facts().hasPolled()).isTrue();
         assertThat(world.core.facts().notReceiving()).contains("it has not yet read which VMs it owns");
 
         world.isStoreAway = false;

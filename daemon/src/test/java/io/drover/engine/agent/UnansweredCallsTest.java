@@ -91,7 +91,7 @@ class UnansweredCallsTest {
         world.runsHere(VM);
         world.now = world.now.plusSeconds(1);
         world.give(new NodeEvent.Tick());
-        world.give(new NodeEvent.LookFailed(world.next(NodeDecision.Poll.class).id(), "no answer"));
+        world.give(new NodeEvent.PollFailed(world.next(NodeDecision.Poll.class).id(), "no answer"));
         world.guests.put(VM, GuestState.OFF);
 
         world.pass(Duration.ofSeconds(2));

@@ -68,7 +68,7 @@ class VerificationTest {
         }
     }
 
-    private static List<Finding<String>> findings(UnaryOperator<Host> change, MoveTrial... trials) {
+    private static List<Finding<String>> findings(UnaryOperator<Host> change, Movability... trials) {
         return Verification.of(List.of(change.apply(new Host()).view("hv1"), new Host().view("hv2")), List.of(trials))
                 .stream()
                 .filter(each -> each.effect() != Effect.NONE)
@@ -221,19 +221,19 @@ class VerificationTest {
         String source = "hv1.corp.example";
         String target = "hv2.corp.example";
 
-        assertThat(findings(host -> host, new MoveTrial(source, target, MoveTrial.Outcome.POSSIBLE, "vm1", "", "")))
+        assertThat(findings(host -> host, new Movability(source, target, Movability.Outcome.POSSIBLE, "vm1", "", "")))
                 .isEmpty();
         assertThat(findings(
                         host -> host,
-                        new MoveTrial(
-                                source, target, MoveTrial.Outcome.IMPOSSIBLE, "vm1", "no credentials", "delegate")))
+                        new Movability(
+                                source, target, Movability.Outcome.IMPOSSIBLE, "vm1", "no credentials", "delegate")))
                 .containsExactly(Finding.of("trial move", Effect.DEFEATS, "no credentials", "delegate")
                         .about(source)
                         .withPeer(target));
         assertThat(findings(
                         host -> host,
-                        new MoveTrial(source, target, MoveTrial.Outcome.OWN_OBSTACLE, "vm1", "an ISO", "eject it"),
-                        new MoveTrial(source, target, MoveTrial.Outcome.POSSIBLE, "vm2", "", "")))
+                        new Movability(source, target, Movability.Outcome.OWN_OBSTACLE, "vm1", "an ISO", "eject it"),
+                        new Movability(source, target, Movability.Outcome.POSSIBLE, "vm2", "", "")))
                 .singleElement()
                 .satisfies(each -> {
                     assertThat(each.effect()).isEqualTo(Effect.WARNS);
@@ -241,7 +241,7 @@ class VerificationTest {
                 });
         assertThat(findings(
                         host -> host,
-                        new MoveTrial(source, target, MoveTrial.Outcome.NOT_TRIED, "", "the source has no VM", "")))
+                        new Movability(source, target, Movability.Outcome.NOT_TRIED, "", "the source has no VM", "")))
                 .singleElement()
                 .satisfies(each -> {
                     assertThat(each.effect()).isEqualTo(Effect.UNCHECKED);

@@ -69,7 +69,7 @@ class SupervisorTest {
     private void awaitListening() {
         await().atMost(LIMIT).until(() -> {
             Optional<ProcessHandle> process = supervisor.process();
-            return process.isPresent() && new StopFile(folder).isWatchedBy(process.get());
+            return process.isPresent() && new StopFile(folder).isPolledBy(process.get());
         });
     }
 

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Replaces a silent coordinator without waiting for its session to expire. Silent means that it answers no reports and
  * this node, as a voter, has not seen its agent renew the lease. Runs on the node's loop.
  */
-final class CoordinatorWatch {
+final class SilentCoordinator {
     private static final Duration POLL_EVERY = Duration.ofMillis(250);
 
     /** Gives the successor time before the next attempt. */
@@ -35,7 +35,7 @@ final class CoordinatorWatch {
      *
      * @param timeout how long the coordinator may be silent
      */
-    CoordinatorWatch(
+    SilentCoordinator(
             NodeId self,
             Loop loop,
             LeaseParts lease,

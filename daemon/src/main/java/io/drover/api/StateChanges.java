@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  * Detects node and VM state changes, logs the reason once, and remembers when they happened. The coordinator uses it on
  * the event loop, but any thread may call {@link #since}.
  */
-public final class StateWatch {
+public final class StateChanges {
     private static final String UNKNOWN = "UNKNOWN";
 
     private final Consumer<Reason> events;
@@ -45,7 +45,7 @@ public final class StateWatch {
     /** Whether the next view may still show states that began under an earlier coordinator. */
     private boolean isInheriting = true;
 
-    public StateWatch(Consumer<Reason> events) {
+    public StateChanges(Consumer<Reason> events) {
         this.events = events;
     }
 

@@ -7,18 +7,18 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BlockedLoopWatchTest {
+class BlockedLoopAlarmTest {
     @TempDir
     private Path folder;
 
     private Duration sinceLastTurn = Duration.ZERO;
     private boolean isEnded;
 
-    private BlockedLoopWatch watch(Path dataFolder) {
-        return new BlockedLoopWatch(() -> sinceLastTurn, dataFolder, () -> isEnded = true);
+    private BlockedLoopAlarm watch(Path dataFolder) {
+        return new BlockedLoopAlarm(() -> sinceLastTurn, dataFolder, () -> isEnded = true);
     }
 
-    private void block(BlockedLoopWatch watch, int seconds) {
+    private void block(BlockedLoopAlarm watch, int seconds) {
         for (int second = 0; second <= seconds; second++) {
             sinceLastTurn = Duration.ofSeconds(second);
             watch.poll();
@@ -37,7 +37,7 @@ class BlockedLoopWatchTest {
 
     @Test
     void neitherSlowTasksNorAStalledHostEndIt() {
-        BlockedLoopWatch watch = watch(folder);
+        BlockedLoopAlarm watch = watch(folder);
 
         block(watch, 50);
         block(watch, 50);

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The events of a node that returns after it was down. */
-class StateWatchTest {
+class StateChangesTest {
     private final NodeView joined =
             ClusterModel.of(1).view().nodes().values().iterator().next();
     private final NodeView withoutSession = new NodeView(joined.record(), Optional.empty(), Optional.empty());
     private final List<Reason> events = new ArrayList<>();
-    private final StateWatch watch = new StateWatch(events::add);
+    private final StateChanges watch = new StateChanges(events::add);
 
     @BeforeEach
     void readTheRecordBeforeTheSession() {

@@ -15,13 +15,13 @@ import org.slf4j.LoggerFactory;
  * Ends an agent whose event loop stays blocked, so that its service starts a new one. The watchdog process cannot see
  * that kind of hang, because leases have a loop of their own. Not thread-safe.
  */
-final class BlockedLoopWatch {
+final class BlockedLoopAlarm {
     static final Duration POLL_EVERY = Duration.ofSeconds(1);
 
     /** Polls are counted instead of time, because a stall of the whole host says nothing about the loop. */
     private static final int POLLS_MAX = 60;
 
-    private static final Logger LOG = LoggerFactory.getLogger(BlockedLoopWatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger(BlockedLoopAlarm.class);
 
     private final Supplier<Duration> sinceLastTurn;
     private final Path threadDump;
@@ -29,7 +29,7 @@ final class BlockedLoopWatch {
     private Duration blockedFor = Duration.ZERO;
     private int polls;
 
-    BlockedLoopWatch(Supplier<Duration> sinceLastTurn, Path dataFolder, Runnable endAgent) {
+    BlockedLoopAlarm(Supplier<Duration> sinceLastTurn, Path dataFolder, Runnable endAgent) {
         this.sinceLastTurn = sinceLastTurn;
         this.threadDump = dataFolder.resolve("last-hang.txt");
         this.endAgent = endAgent;

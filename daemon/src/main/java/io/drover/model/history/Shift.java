@@ -11,13 +11,13 @@ import java.util.TreeMap;
  * A time in which one coordinator has polled all VMs without a break. A VM worked whenever it has no lapse.
  *
  * @param since identifies it. Of two copies, the one that lasts longer is the newer
- * @param confirmedUntil the rest counts as unseen, unless another watch continues this one
+ * @param confirmedUntil the rest counts as unseen, unless another shift continues this one
  * @param members the cluster's VMs when it began; present after a gap, and once a day
  * @param added when VMs were added. No name is also in {@code removed}
  * @param tracksRemovals false up to release 0.4.0
  * @param logged what hosts have reported about earlier times
  */
-public record Watch(
+public record Shift(
         Instant since,
         Instant until,
         Instant confirmedUntil,
@@ -28,7 +28,7 @@ public record Watch(
         List<Lapse> lapses,
         HostLog logged,
         List<DecidedFailover> failovers) {
-    public Watch {
+    public Shift {
         members = members.map(List::copyOf);
         added = Collections.unmodifiableSortedMap(new TreeMap<>(added));
         removed = Collections.unmodifiableSortedMap(new TreeMap<>(removed));
@@ -36,9 +36,9 @@ public record Watch(
         failovers = List.copyOf(failovers);
     }
 
-    /** Creates a watch without length, which confirms nothing and only brings the hosts' logs. */
-    public static Watch ofLogs(HostLog logs, Instant at) {
-        return new Watch(
+    /** Creates a shift without length, which confirms nothing and only brings the hosts' logs. */
+    public static Shift ofLogs(HostLog logs, Instant at) {
+        return new Shift(
                 at, at, Instant.EPOCH, Optional.empty(), Map.of(), Map.of(), false, List.of(), logs, List.of());
     }
 }

@@ -10,7 +10,7 @@ package io.drover.hyperv.setup;
  * @param text the host's message, or why nothing was tried; empty if there is no problem
  * @param remedy the suggested fix; empty if there is no problem
  */
-public record MoveTrial(String source, String target, Outcome outcome, String vm, String text, String remedy) {
+public record Movability(String source, String target, Outcome outcome, String vm, String text, String remedy) {
     /** The host's answer. */
     public enum Outcome {
         /** The VM could move. */

@@ -11,7 +11,7 @@ import io.drover.model.event.OutageCause;
 import io.drover.model.history.HostLog;
 import io.drover.model.history.Lapse;
 import io.drover.model.history.LostGuest;
-import io.drover.model.history.Watch;
+import io.drover.model.history.Shift;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,12 +24,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Turns a coordinator's views and the hosts' logs into {@link Watch}es. Does no I/O. Not thread-safe. */
-public final class Watcher {
+/** Turns a coordinator's views and the hosts' logs into {@link Shift}es. Does no I/O. Not thread-safe. */
+public final class ShiftRecorder {
     /** The time between two observations that are further apart counts as unseen. */
     public static final Duration GAP_MAX = Duration.ofSeconds(5);
 
-    /** A watch lists all VMs at least this often. */
+    /** A shift lists all VMs at least this often. */
     private static final Duration LENGTH_MAX = Duration.ofDays(1);
 
     private final Map<VmId, LapseTracker> vms = new HashMap<>();
@@ -38,18 +38,18 @@ public final class Watcher {
     private final List<Lapse> ended = new ArrayList<>();
     private final DecidedFailovers failovers = new DecidedFailovers();
     private final Set<LostGuest> inheritedLosses = new HashSet<>();
-    private GrowingShift watch = new GrowingShift(Instant.MIN, Optional.empty());
+    private GrowingShift shift = new GrowingShift(Instant.MIN, Optional.empty());
     private Instant firstPollAt = Instant.EPOCH;
     private Instant membersListedAt = Instant.MIN;
     private Instant last = Instant.MIN;
     private long epoch = -1;
 
     /**
-     * Takes the next view, and returns its watch so far; empty while the coordinator has yet to hear the hosts.
+     * Takes the next view, and returns its shift so far; empty while the coordinator has yet to hear the hosts.
      *
      * @param now the time under which the view is recorded
      */
-    public Optional<Watch> poll(ClusterView view, Instant now) {
+    public Optional<Shift> poll(ClusterView view, Instant now) {
         if (NodeStates.isSettling(view)) {
             return Optional.empty();
         }
@@ -62,7 +62,7 @@ public final class Watcher {
             begin(now, true);
         } else if (now.isAfter(membersListedAt.plus(LENGTH_MAX))) {
             begin(last, true);
-        } else if (watch.isFull(view) && last.isAfter(watch.since())) {
+        } else if (shift.isFull(view) && last.isAfter(shift.since())) {
             begin(last, false);
         }
         epoch = view.epoch();
@@ -75,7 +75,7 @@ public final class Watcher {
         requestLogs(view, isFirst);
         noteInheritedLosses(view);
         Duration offset = Duration.between(view.now(), now);
-        watch.add(
+        shift.add(
                 ended,
                 NamedLogs.of(received, view),
                 failovers.newIn(view).stream()
@@ -93,7 +93,7 @@ public final class Watcher {
                 confirmedUntil = TimeOrder.earlier(confirmedUntil, vm.confirmedAt());
             }
         }
-        return Optional.of(watch.soFar(now, confirmedUntil, open));
+        return Optional.of(shift.soFar(now, confirmedUntil, open));
     }
 
     /** Records the roles that went down during the election. Windows may have restarted them before the first poll. */
@@ -113,7 +113,7 @@ public final class Watcher {
 
     private void begin(Instant at, boolean listsMembers) {
         membersListedAt = listsMembers ? at : membersListedAt;
-        watch = new GrowingShift(
+        shift = new GrowingShift(
                 at,
                 listsMembers
                         ? Optional.of(vms.keySet().stream().map(VmId::value).toList())
@@ -124,7 +124,7 @@ public final class Watcher {
         for (VmId vm : view.vms().keySet()) {
             if (!vms.containsKey(vm)) {
                 vms.put(vm, new LapseTracker(vm, last, true, ended::add));
-                watch.vmAdded(vm, last);
+                shift.vmAdded(vm, last);
             }
         }
         if (vms.size() == view.vms().size()) {
@@ -133,7 +133,7 @@ public final class Watcher {
         vms.forEach((vm, tracker) -> {
             if (!view.vms().containsKey(vm)) {
                 tracker.current(last).ifPresent(lapse -> ended.add(lapse.withUntil(Optional.of(last))));
-                watch.vmRemoved(vm, last);
+                shift.vmRemoved(vm, last);
             }
         });
         vms.keySet().retainAll(view.vms().keySet());

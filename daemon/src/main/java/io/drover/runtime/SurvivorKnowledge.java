@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * Keeps what this node knows without a coordinator. The nodes that copy the histories follow the records all the time,
  * and the others only while they are asked, because each follower reads every change. Thread-safe.
  */
-final class SurvivorWatch {
+final class SurvivorKnowledge {
     private static final Duration EVERY = Duration.ofSeconds(1);
     private static final Duration STORE_EVERY = Duration.ofSeconds(10);
 
@@ -54,7 +54,7 @@ final class SurvivorWatch {
     private volatile Instant wantedUntil = Instant.MIN;
     private volatile Instant coordinatedAt = Instant.MIN;
 
-    private SurvivorWatch(
+    private SurvivorKnowledge(
             AgentBasics agent,
             NodeWiring host,
             LastKnown stored,
@@ -70,10 +70,10 @@ final class SurvivorWatch {
         this.records = new LastRecords(loop, host.coordination().records(), agent.reasons(), this::recordsAre);
     }
 
-    static SurvivorWatch start(
+    static SurvivorKnowledge start(
             AgentBasics agent, NodeWiring host, BooleanSupplier isVoter, Supplier<Optional<Fault>> ensembleOutage) {
         LastKnownFile file = new LastKnownFile(agent.data().path());
-        SurvivorWatch watch = new SurvivorWatch(agent, host, file.read(), isVoter, ensembleOutage);
+        SurvivorKnowledge watch = new SurvivorKnowledge(agent, host, file.read(), isVoter, ensembleOutage);
         agent.newLoop("last known records", "drover-records")
                 .every(STORE_EVERY, () -> file.update(watch.known, host.loop().instant()));
         host.loop().every(EVERY, watch::poll);
