@@ -474,6 +474,19 @@ class ArchitectureTest {
     }
 
     @Test
+    void noClassOfTheEngineAssignsTheFieldOfAnother() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.drover.engine..")
+                .should()
+                .setFieldWhere(describe(
+                        "a field that another file declares",
+                        access -> !topLevelName(access.getOriginOwner()).equals(topLevelName(access.getTargetOwner()))))
+                .because("a reader must find all changes of a state beside that state")
+                .check(PRODUCTION);
+    }
+
+    @Test
     void backgroundWorkNamesItsExecutor() {
         noClasses()
                 .should()

@@ -43,7 +43,7 @@ public final class ReplicaCommand {
                 "Starts the Hyper-V replicas of VMs whose host has failed, in start order."
                         + " Writes that were not replicated are lost.",
                 "The cluster needs quorum, and proof that the host is off. Where they are missing, --node asks for the"
-                    + " confirmations of 'drover quorum force' and 'drover node confirm-dead', which need --reason.",
+                        + " confirmations of 'drover quorum force' and 'drover node confirm-dead', which need --reason.",
                 "Requires --yes when run without a terminal. That alone gives neither of those confirmations."
             })
     static final class FailOver extends ReplicaAction<FailOverReplicasResponse> {

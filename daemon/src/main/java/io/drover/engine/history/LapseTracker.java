@@ -288,7 +288,8 @@ final class LapseTracker {
     private boolean mayBeOutOfStep(ClusterView view, Instant now) {
         Instant missed = missedAt.orElse(now);
         Instant polled = now.minus(VmWork.sinceOldestPoll(migrationHosts, view));
-        return migratingAt.plus(ShiftRecorder.GAP_MAX).isAfter(missed) && polled.isBefore(missed.plus(ShiftRecorder.GAP_MAX));
+        return migratingAt.plus(ShiftRecorder.GAP_MAX).isAfter(missed)
+                && polled.isBefore(missed.plus(ShiftRecorder.GAP_MAX));
     }
 
     /** A lapse begins at the last confirmation. An unplanned outage keeps its first cause. */

@@ -36,9 +36,9 @@ class VmMembershipsTest {
         ShiftIndex index = StoredShifts.index(
                 List.of(successor, deposed, watch(110, 120, "old", "new").build()));
 
-        assertThat(VmMemberships.of(index.vm("old"), index.watches(), true).parts(at(20), at(110)))
+        assertThat(VmMemberships.of(index.vm("old"), index.shifts(), true).parts(at(20), at(110)))
                 .isEmpty();
-        assertThat(VmMemberships.of(index.vm("new"), index.watches(), true).parts(at(0), at(120)))
+        assertThat(VmMemberships.of(index.vm("new"), index.shifts(), true).parts(at(0), at(120)))
                 .containsExactly(new PeriodMap.Part<>(at(30), at(120), true));
     }
 }
