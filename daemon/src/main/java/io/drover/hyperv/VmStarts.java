@@ -115,12 +115,13 @@ final class VmStarts {
         return registration.hasPlanned(vm.id(), vm.hypervisorId());
     }
 
-    /** Does not list the host's VMs for one that is failing over, because many of those come at once. */
+    /** Reads the VM anew. It avoids a list of all the host's VMs where it can, because many VMs start at once. */
     private Optional<SystemFacts> find(VmSpec vm, List<SystemFacts> lastPoll) {
         String guid = VmGuids.guidOf(vm);
-        boolean isComing = StartSequence.copyOf(vm).isPresent()
-                && !guid.isEmpty()
-                && lastPoll.stream().noneMatch(each -> each.guid().equals(guid));
+        if (lastPoll.stream().anyMatch(each -> each.guid().equals(guid))) {
+            return names.named(vm, inventory.one(guid));
+        }
+        boolean isComing = StartSequence.copyOf(vm).isPresent() && !guid.isEmpty();
         return isComing && inventory.lacks(guid) ? names.named(vm, Optional.empty()) : names.find(vm);
     }
 
