@@ -147,7 +147,7 @@ final class VmWishes {
         List<String> names =
                 wish.getVmsList().stream().map(vm -> vm.getSpec().getName()).toList();
         return serve(wish, ClusterServiceGrpc.getAddVmMethod(), names, wish.getSkip(), run -> {
-            Supplier<Discovery> found = Suppliers.memoize(() -> WishRun.await(discovery.discover("")));
+            Supplier<Discovery> found = Suppliers.memoize(() -> AnswerThreads.await(discovery.discover("")));
             run.positions().forEach(at -> run.attempt(at, () -> planAddition(run, at, wish.getVms(at), found)));
             run.decide();
         });
@@ -170,7 +170,8 @@ final class VmWishes {
             // Windows gives up one role at a time.
             run.put(
                     position,
-                    VmResult.newBuilder().setAdded(WishRun.await(new VmAdoption(cluster, discovery).add(request))));
+                    VmResult.newBuilder()
+                            .setAdded(AnswerThreads.await(new VmAdoption(cluster, discovery).add(request))));
         }
     }
 
@@ -219,7 +220,7 @@ final class VmWishes {
                                     ? MoveKind.MOVE_KIND_LIVE
                                     : move.getKind());
         }
-        return WishRun.await(new VmMoves(cluster).migrate(pinned.build()));
+        return AnswerThreads.await(new VmMoves(cluster).migrate(pinned.build()));
     }
 
     private static Optional<VmStatus> statusOf(String name, ClusterView view) {
@@ -294,7 +295,7 @@ final class VmWishes {
 
     /** Returns whether an earlier try has passed the check of the preview, and so may have outdated that preview. */
     private boolean hasBegun(RequestContext context, int skip) {
-        return skip > 0 || WishRun.await(cluster.withView(view -> Intake.hasBegun(view, context.getRequestId())));
+        return skip > 0 || AnswerThreads.await(cluster.withView(view -> Intake.hasBegun(view, context.getRequestId())));
     }
 
     private static void requireValid(RequestContext context, List<String> vms, int skip) {

@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -57,12 +56,8 @@ final class WishRun {
         this.mayHaveBeenTried = hasFailedBefore || FirstAnswers.mayHaveBeenTried(context, view());
     }
 
-    static <T> T await(CompletionStage<T> stage) {
-        return stage.toCompletableFuture().join();
-    }
-
     ClusterView view() {
-        return await(cluster.withView(Function.identity()));
+        return AnswerThreads.await(cluster.withView(Function.identity()));
     }
 
     List<Integer> positions() {
@@ -132,7 +127,7 @@ final class WishRun {
     private List<Submitted> submit(List<Request> wave) {
         List<Submitted> accepted = new ArrayList<>();
         for (List<Request> some : Lists.partition(wave, PARTS_AT_ONCE)) {
-            List<CompletableFuture<Submitted>> answers = await(cluster.submitTogether(some));
+            List<CompletableFuture<Submitted>> answers = AnswerThreads.await(cluster.submitTogether(some));
             note(some, answers, view());
             answers.stream()
                     .filter(answer -> !answer.isCompletedExceptionally())

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class FirstAnswersTest {
-    private static final RequestException GONE =
+    private final RequestException gone =
             new RequestException(RequestError.of(ErrorKind.USAGE, "VM 'web' is not removed", "there is none")
                     .coded(RefusalCode.NO_SUCH_VM));
 
@@ -46,7 +46,7 @@ class FirstAnswersTest {
                 RemoveVmRequest.newBuilder().setVm("web").setContext(context).build();
         return answers.of(ClusterServiceGrpc.getRemoveVmMethod(), request, () -> {
                     if (isRemoved) {
-                        throw GONE;
+                        throw gone;
                     }
                     isRemoved = true;
                     return CompletableFuture.completedStage(RemoveVmResponse.getDefaultInstance());
@@ -60,14 +60,14 @@ class FirstAnswersTest {
         RemoveVmResponse first = remove("1", Duration.ZERO);
 
         assertThat(remove("1", Duration.ofSeconds(5))).isSameAs(first);
-        assertThatThrownBy(() -> remove("2", Duration.ZERO)).hasCause(GONE);
+        assertThatThrownBy(() -> remove("2", Duration.ZERO)).hasCause(gone);
     }
 
     @Test
     void aSuccessorTakesTheWantedStateForDoneOnlyIfItsPredecessorMayHaveBeenAsked() {
         isRemoved = true;
 
-        assertThatThrownBy(() -> remove("1", Duration.ofSeconds(5))).hasCause(GONE);
+        assertThatThrownBy(() -> remove("1", Duration.ofSeconds(5))).hasCause(gone);
         assertThat(remove("2", Duration.ofMinutes(2))).isEqualTo(RemoveVmResponse.getDefaultInstance());
     }
 }
