@@ -8,7 +8,7 @@
 
 - mistake: a dead or hung watchdog process is not replaced
   in: sim.shell.WatchdogProtectionLevel
-  replace: agent.every(LOOK_EVERY, LOOK_EVERY, this::poll);
+  replace: agent.every(POLL_EVERY, POLL_EVERY, this::poll);
   with: ''
   history: mistakes/histories/watchdog-process-dies.yaml
   breaks: liveness

@@ -288,7 +288,7 @@ final class CoreState {
         isFirstOfBoot = started.isFirstOfBoot();
         boolean hasUnknownPredecessor = incarnation > 1 && lease.remembersNothing();
         forgottenCallsUntil = hasUnknownPredecessor ? in(Timeouts.RESPONSE) : now;
-        offIsSureFrom = started.inherited().isPresent() ? in(NodeCore.START_TIME) : now;
+        offIsSureFrom = started.inherited().isPresent() ? in(Timeouts.START) : now;
         inheritedStartsUntil = started.inherited().isPresent() ? in(Timeouts.LATE_EFFECT) : now;
     }
 

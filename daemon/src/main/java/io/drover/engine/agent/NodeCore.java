@@ -30,12 +30,6 @@ import java.util.Optional;
  */
 public final class NodeCore {
 
-    /**
-     * How long a process that succeeds another waits before trusting that a guest is off. A start requested by its
-     * predecessor takes at most this long, unless the hypervisor hangs.
-     */
-    static final Duration START_TIME = Duration.ofSeconds(5);
-
     /** How often the records of guests without an assignment are reread. */
     private static final Duration UNMANAGED_READ_INTERVAL = Duration.ofSeconds(10);
 

@@ -16,5 +16,8 @@ public final class Timeouts {
     /** No hypervisor call is known to have taken effect later than this after being abandoned. */
     public static final Duration LATE_EFFECT = Duration.ofMinutes(10);
 
+    /** How long a start takes unless the hypervisor hangs. A new agent waits so long before it trusts that a guest is off. */
+    static final Duration START = Duration.ofSeconds(5);
+
     private Timeouts() {}
 }

@@ -77,7 +77,7 @@ class TakingOverTest {
         world.rejoin(leaseLeft(Duration.ofSeconds(3)));
         world.become(LeaseState.HELD);
 
-        world.pass(NodeCore.START_TIME.minusMillis(1));
+        world.pass(Timeouts.START.minusMillis(1));
         assertThat(world.phase(VM)).isInstanceOf(Phase.Placed.class);
         world.pass(Duration.ofMillis(1));
         assertThat(world.phase(VM)).isInstanceOf(Phase.Stopped.class);
