@@ -19,8 +19,6 @@ final class ShutdownWait {
     /** How long the first call waits for the guest. Most small guests are off by then. */
     static final Duration FIRST_CALL = Duration.ofSeconds(5);
 
-    static final Duration ASK_EVERY = Duration.ofSeconds(10);
-
     /**
      * What the guest's host allows at this moment.
      *
@@ -115,7 +113,7 @@ final class ShutdownWait {
     }
 
     private Answer askAgain(StopState.Waiting waiting, Instant idleLimit, Instant limit, Instant now) {
-        Instant askAt = TimeOrder.earlier(waiting.answeredAt().plus(ASK_EVERY), idleLimit);
+        Instant askAt = TimeOrder.earlier(waiting.answeredAt().plus(StopState.ASK_EVERY), idleLimit);
         return now.isBefore(askAt)
                 ? Answer.waitFor(Wait.Reason.SHUTDOWN, TimeOrder.earlier(askAt, limit))
                 : Answer.of(GuestCall.of(GuestCall.Kind.SHUT_DOWN));

@@ -21,8 +21,11 @@ import java.util.OptionalLong;
  * </pre>
  */
 sealed interface StopState {
+    /** How often the request to shut down is repeated. */
+    Duration ASK_EVERY = Duration.ofSeconds(10);
+
     /** The longest time between two answers that shows idle disks. In a longer gap the guest may have been paused. */
-    Duration LONGEST_GAP = ShutdownWait.ASK_EVERY.multipliedBy(4);
+    Duration LONGEST_GAP = ASK_EVERY.multipliedBy(4);
 
     /** Why the guest is stopped. A new reason gives the guest the whole timeout again. */
     record Order(Optional<OperationId> operation, boolean isHostLeaving) {}
