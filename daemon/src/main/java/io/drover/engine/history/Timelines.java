@@ -19,19 +19,19 @@ public final class Timelines {
         this.index = index;
         this.shifts = index.shifts();
         this.until = until;
-        PeriodMap<DownReason> unwatched = new PeriodMap<>();
+        PeriodMap<DownReason> unrecorded = new PeriodMap<>();
         Instant seen = firstSeen();
         Instant confirmed = seen;
         for (ShiftIndex.Head shift : shifts) {
             // Only a shift that continues the previous one knows what became of that one's last seconds.
             if (!shift.since().equals(seen)) {
-                unwatched.put(confirmed, shift.since(), DownReason.UNKNOWN);
+                unrecorded.put(confirmed, shift.since(), DownReason.UNKNOWN);
             }
             seen = TimeOrder.later(seen, shift.until());
             confirmed = TimeOrder.later(confirmed, shift.confirmedUntil());
         }
-        unwatched.put(until.isAfter(seen.plus(ShiftRecorder.GAP_MAX)) ? confirmed : seen, until, DownReason.UNKNOWN);
-        this.gaps = unwatched.parts();
+        unrecorded.put(until.isAfter(seen.plus(ShiftRecorder.GAP_MAX)) ? confirmed : seen, until, DownReason.UNKNOWN);
+        this.gaps = unrecorded.parts();
         this.lastSeen = seen;
     }
 

@@ -216,7 +216,7 @@ final class UnseenTime {
     }
 
     /**
-     * Returns whether a guest may have left its host live, whatever that host found later. Its new host was watching, so
+     * Returns whether a guest may have left its host live, whatever that host found later. Its new host was polling, so
      * a coordinator or that host would have recorded a loss.
      */
     private boolean mayHaveMigrated(PeriodMap.Part<DownReason> gap, DownReason reported) {

@@ -36,7 +36,7 @@ final class VmMemberships {
         List<VmHistory.Entry> entries = vm.entries();
         int next = 0;
         for (ShiftIndex.Head shift : shifts) {
-            // A deposed coordinator may watch on for a moment, and still lists the VMs that its successor removes.
+            // A deposed coordinator may record on for a moment, and still lists the VMs that its successor removes.
             boolean isOutdated = shift.until().isBefore(unlistedSince);
             boolean hadList = !unlistedSince.equals(Instant.MIN);
             if (shift.members().isPresent() && !isOutdated) {
