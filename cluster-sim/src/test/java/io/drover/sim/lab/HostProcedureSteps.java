@@ -95,6 +95,7 @@ interface HostProcedureSteps extends OnJoinedHosts {
         }
         hosts().place(DB, "node3");
         awaitFailoverPossible(DB, WEB);
+        awaitReadings();
         long restarts = restarts(DB);
 
         try {

@@ -46,6 +46,11 @@ interface OnJoinedHosts {
                         .contains(vms));
     }
 
+    /** Waits until the hosts have read the VMs that they have just got. Until then, a validation says "not checked". */
+    default void awaitReadings() {
+        cluster().until(() -> assertThat(cluster().tryRun("validate").all()).doesNotContain("there is no reading"));
+    }
+
     /** Returns how often a guest has restarted by its own account. Fails if any guest has run twice at once. */
     default long restarts(String vm) {
         GuestTicks truth = cluster().truth();

@@ -18,7 +18,10 @@ interface VmProcedureSteps extends OnJoinedHosts {
 
         procedure("vms: Add VMs")
                 .after("vm discover", found -> assertThat(found).containsPattern(WEB + " .*highly available"))
-                .after("vm add", _ -> awaitFailoverPossible(DB, WEB))
+                .after("vm add", _ -> {
+                    awaitFailoverPossible(DB, WEB);
+                    awaitReadings();
+                })
                 .follow();
 
         assertThat(restarts(WEB)).isEqualTo(restarts);
