@@ -1,5 +1,6 @@
 package io.drover.client;
 
+import io.drover.model.TimeOrder;
 import io.drover.platform.polling.Deadline;
 import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.GetStatusResponse;
@@ -13,6 +14,11 @@ import java.util.function.Supplier;
 /** Polls a starting or stopping cluster until it reaches the expected state. */
 public final class ClusterPoller {
     private static final Duration INTERVAL = Duration.ofMillis(200);
+
+    /** The status of a large cluster takes its coordinator long to build, so the pause is this many times as long. */
+    private static final int PAUSE_PER_ANSWER = 5;
+
+    private static final Duration INTERVAL_MAX = Duration.ofSeconds(5);
 
     private final String subject;
     private final Supplier<GetStatusResponse> status;
@@ -44,8 +50,14 @@ public final class ClusterPoller {
         while (true) {
             check.run();
             Optional<String> left;
+            Duration interval = INTERVAL;
             try {
+                long askedAt = MonotonicClock.SYSTEM.nanos();
                 GetStatusResponse now = status.get();
+                interval = TimeOrder.shorter(
+                        INTERVAL_MAX,
+                        TimeOrder.longer(
+                                INTERVAL, MonotonicClock.SYSTEM.since(askedAt).multipliedBy(PAUSE_PER_ANSWER)));
                 left = missing.apply(now);
                 if (left.isEmpty()) {
                     return now;
@@ -61,7 +73,7 @@ public final class ClusterPoller {
                         "read the agents' logs",
                         "allow more time with --start-timeout");
             }
-            pause();
+            pause(interval);
         }
     }
 

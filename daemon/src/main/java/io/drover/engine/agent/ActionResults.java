@@ -131,7 +131,7 @@ final class ActionResults {
         core.touch(vm);
         // A start has read its guest's state itself, so those of a batch share the next regular poll.
         boolean hasStarted = isDone && pending != null && pending.call().kind() == GuestCall.Kind.START;
-        if (!hasStarted || !starts.isImporting()) {
+        if (!hasStarted || !(starts.isImporting() || starts.isLong())) {
             polls.poll();
         }
         if (pending == null) {

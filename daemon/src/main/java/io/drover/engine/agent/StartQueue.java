@@ -31,6 +31,8 @@ final class StartQueue {
     /** How long free slots are kept for VMs whose records are being read. */
     private static final Duration READS = Duration.ofMillis(500);
 
+    private static final int LONG = 32;
+
     private final CoreState core;
 
     /** The VMs that hold a slot, and when each got it. */
@@ -69,6 +71,11 @@ final class StartQueue {
     boolean isImporting() {
         return starting.keySet().stream()
                 .anyMatch(vm -> isInStartCall(vm) && vm.ownership().copy() != null);
+    }
+
+    /** Returns whether so many VMs wait that a poll of them all after each start would slow the starts down. */
+    boolean isLong() {
+        return waiting.size() > LONG;
     }
 
     /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */

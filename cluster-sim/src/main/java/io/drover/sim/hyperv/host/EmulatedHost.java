@@ -209,7 +209,14 @@ public final class EmulatedHost implements Repository, Methods {
         return objects.vmSystem(type, target.key("Name"))
                 .or(() -> new FileMethods(this).folder(type, target.key("Name")))
                 .map(List::of)
-                .orElseGet(() -> familyOf(type));
+                .orElseGet(() -> candidates(type, target.key("InstanceID")));
+    }
+
+    @Override
+    public List<CimObject> candidates(SchemaClass type, String idPrefix) {
+        return schema().familyOf(type).stream()
+                .flatMap(each -> objects.of(each, idPrefix).stream())
+                .toList();
     }
 
     @Override

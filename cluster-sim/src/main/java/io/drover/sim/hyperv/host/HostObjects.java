@@ -9,10 +9,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Maps each class to the source of its objects. Unlisted classes have none. */
 final class HostObjects {
+    private static final String SETTINGS = "Msvm_VirtualSystemSettingData";
+    private static final List<String> RESOURCES = List.of(
+            "Msvm_MemorySettingData",
+            "Msvm_ProcessorSettingData",
+            "Msvm_StorageAllocationSettingData",
+            "Msvm_ResourceAllocationSettingData",
+            "Msvm_SyntheticEthernetPortSettingData",
+            "Msvm_EmulatedEthernetPortSettingData",
+            "Msvm_SerialPortSettingData",
+            Fittings.SECURITY,
+            Fittings.PCI,
+            Fittings.GPU,
+            Fittings.FIBRE_CHANNEL);
+
     private final Map<String, Function<SchemaClass, List<CimObject>>> virtualization = new TreeMap<>();
     private final SystemObjects system;
     private final VmObjects vms;
@@ -28,19 +43,8 @@ final class HostObjects {
         virtualization.put("Msvm_PlannedComputerSystem", type -> vms.systems(type, true));
         SummaryInformation summaries = new SummaryInformation(host);
         virtualization.put("Msvm_SummaryInformation", type -> summaries.objects());
-        virtualization.put("Msvm_VirtualSystemSettingData", type -> vms.settings());
-        for (String each : List.of(
-                "Msvm_MemorySettingData",
-                "Msvm_ProcessorSettingData",
-                "Msvm_StorageAllocationSettingData",
-                "Msvm_ResourceAllocationSettingData",
-                "Msvm_SyntheticEthernetPortSettingData",
-                "Msvm_EmulatedEthernetPortSettingData",
-                "Msvm_SerialPortSettingData",
-                Fittings.SECURITY,
-                Fittings.PCI,
-                Fittings.GPU,
-                Fittings.FIBRE_CHANNEL)) {
+        virtualization.put(SETTINGS, type -> vms.settings());
+        for (String each : RESOURCES) {
             virtualization.put(each, vms::resources);
         }
         new GuestDevices(host, vms).addTo(virtualization);
@@ -73,6 +77,19 @@ final class HostObjects {
 
     List<CimObject> of(SchemaClass type) {
         return host.misbehaviours().classes().shown(type, trueObjects(type));
+    }
+
+    /** Like {@link #of(SchemaClass)}, but may leave out the objects whose InstanceID does not begin with a text. */
+    List<CimObject> of(SchemaClass type, String idPrefix) {
+        boolean isSettings = type.name().equals(SETTINGS);
+        if (!showsVms() || !(isSettings || RESOURCES.contains(type.name()))) {
+            return of(type);
+        }
+        Predicate<CimObject> isWanted =
+                each -> each.text("InstanceID").regionMatches(true, 0, idPrefix, 0, idPrefix.length());
+        return host.misbehaviours()
+                .classes()
+                .shown(type, isSettings ? vms.settings(isWanted) : vms.resources(type, isWanted));
     }
 
     private List<CimObject> trueObjects(SchemaClass type) {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** VMs, their settings and their components, as objects. */
 final class VmObjects {
@@ -179,11 +180,19 @@ final class VmObjects {
     }
 
     List<CimObject> settings() {
+        return settings(_ -> true);
+    }
+
+    List<CimObject> settings(Predicate<CimObject> isWanted) {
         List<CimObject> all = new ArrayList<>();
         for (Vm vm : host.listed()) {
-            vm.checkpoints.forEach(each -> all.add(shown(vm, each.settings())));
-            String kind = vm.isPlanned ? "Planned" : "Realized";
-            all.add(shown(vm, vm.settings).with("VirtualSystemType", "Microsoft:Hyper-V:System:" + kind));
+            vm.checkpoints.stream()
+                    .filter(each -> isWanted.test(each.settings()))
+                    .forEach(each -> all.add(shown(vm, each.settings())));
+            if (isWanted.test(vm.settings)) {
+                String kind = vm.isPlanned ? "Planned" : "Realized";
+                all.add(shown(vm, vm.settings).with("VirtualSystemType", "Microsoft:Hyper-V:System:" + kind));
+            }
         }
         return all;
     }
@@ -200,8 +209,14 @@ final class VmObjects {
 
     /** Returns the resources of VMs and checkpoints, and the host's definitions for each kind. */
     List<CimObject> resources(SchemaClass type) {
+        return resources(type, _ -> true);
+    }
+
+    List<CimObject> resources(SchemaClass type, Predicate<CimObject> isWanted) {
         List<CimObject> all = new ArrayList<>();
-        host.listed().forEach(vm -> vm.resources(type.name()).forEach(each -> all.add(each.copy())));
+        host.listed()
+                .forEach(vm ->
+                        vm.resources(type.name()).stream().filter(isWanted).forEach(each -> all.add(each.copy())));
         host.listed().stream()
                 .flatMap(vm -> vm.checkpoints.stream())
                 .flatMap(checkpoint -> checkpoint.resources().stream())

@@ -28,6 +28,11 @@ public interface Repository {
         return familyOf(type);
     }
 
+    /** Returns objects of a class and its subclasses, among them all whose InstanceID begins with a text. */
+    default List<CimObject> candidates(SchemaClass type, String idPrefix) {
+        return familyOf(type);
+    }
+
     /** Resolves a reference. */
     default Optional<CimObject> find(Ref target) {
         return schema().findIgnoringCase(target.namespace(), target.className())

@@ -74,5 +74,10 @@ public final class ProviderMeter {
             meter.charge(type, 1);
             return all.candidates(type, target);
         }
+
+        @Override
+        public List<CimObject> candidates(SchemaClass type, String idPrefix) {
+            return type.namespace().equalsIgnoreCase(Schema.CLUSTER) ? familyOf(type) : all.candidates(type, idPrefix);
+        }
     }
 }

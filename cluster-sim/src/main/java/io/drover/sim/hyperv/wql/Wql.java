@@ -65,12 +65,26 @@ public final class Wql {
         }
         // Reject a condition on an unknown property even when there are no objects to test.
         select.condition().ifPresent(condition -> matching.holds(condition, new CimObject(type)));
-        List<CimObject> found = repository.familyOf(type).stream()
+        List<CimObject> found = candidates(type, select).stream()
                 .filter(each -> select.condition()
                         .map(condition -> matching.holds(condition, each))
                         .orElse(true))
                 .toList();
         return new Results(found, projection);
+    }
+
+    /** Narrows a query for the parts of one VM, so that the host need not build those of all. */
+    private List<CimObject> candidates(SchemaClass type, WqlQuery.Select select) {
+        return select.condition().orElse(null)
+                                instanceof
+                                Condition.Compare(
+                                        Condition.Operand left,
+                                        Condition.Operator operator,
+                                        Condition.Operand right)
+                        && operator == Condition.Operator.LIKE
+                        && left.equals(new Condition.Operand(Lexer.Kind.WORD, "InstanceID"))
+                ? repository.candidates(type, right.text().split("[%_\\[]", 2)[0])
+                : repository.familyOf(type);
     }
 
     private static boolean isSystemProperty(String name) {
