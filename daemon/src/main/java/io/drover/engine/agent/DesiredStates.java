@@ -75,7 +75,7 @@ final class DesiredStates implements VmRule {
 
     /** A guest that goes off while its host shuts down was not turned off by a person. */
     private LocalGuest local(TrackedVm vm) {
-        LocalGuest guest = vm.local().lostWithHost(core.isFirstOfBoot() && !vm.hasRun());
-        return core.isHostLeaving() ? guest.shutDown(false) : guest;
+        LocalGuest guest = vm.local().withIsLostWithHost(core.isFirstOfBoot() && !vm.hasRun());
+        return core.isHostLeaving() ? guest.withIsShutDown(false) : guest;
     }
 }

@@ -1,16 +1,14 @@
 package io.drover.engine.agent;
 
-import io.drover.model.BackOff;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The handover of a guest's registration to the VM's new owner. It is repeated while the registration is here. */
+/** Holds a guest's {@link HandOverState}, and the times in which a handover is expected or must not happen. */
 final class HandOverProgress {
     /** Enough for the coordinator to choose an owner, and for a few attempts. */
     private static final Duration AFTER_SAVE = Duration.ofSeconds(45);
 
-    private final Repetition tries = new Repetition(new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(60)));
-    private Instant mayTakeEffectUntil = Instant.MIN;
+    private HandOverState state = new HandOverState.NotTried(Instant.MIN);
     private Instant heldUntil = Instant.MIN;
     private Instant expectedUntil = Instant.MIN;
 
@@ -33,23 +31,23 @@ final class HandOverProgress {
     }
 
     void begins(Instant now) {
-        mayTakeEffectUntil = now.plus(Timeouts.LATE_EFFECT);
+        state = state.called(now);
     }
 
     void backOff(Instant now) {
-        tries.tried(now);
+        state = state.answered(now);
     }
 
     /** Starts afresh. A call for the former owner may still take effect. */
     void ownerChanged() {
-        tries.reset();
+        state = state.ownerChanged();
     }
 
     boolean mayTakeEffect(Instant now) {
-        return now.isBefore(mayTakeEffectUntil);
+        return now.isBefore(state.mayTakeEffectUntil());
     }
 
     Instant nextTryAt() {
-        return tries.dueAt();
+        return state instanceof HandOverState.Resting resting ? resting.dueAt() : Instant.MIN;
     }
 }

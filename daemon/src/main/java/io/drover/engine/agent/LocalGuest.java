@@ -33,7 +33,8 @@ public record LocalGuest(
         boolean isLastHere,
         Optional<Instant> notBefore,
         Optional<Instant> lateStartUntil,
-        String ending) {
+        String ending)
+        implements LocalGuestBuilder.With {
 
     /** One attempt by an operation to migrate the VM. */
     public record Attempt(OperationId operation, int number) {}
@@ -50,47 +51,4 @@ public record LocalGuest(
             Optional.empty(),
             Optional.empty(),
             "");
-
-    public LocalGuest shutDown(boolean isShutDown) {
-        return LocalGuestBuilder.builder(this).isShutDown(isShutDown).build();
-    }
-
-    public LocalGuest lostWithHost(boolean isLostWithHost) {
-        return LocalGuestBuilder.builder(this).isLostWithHost(isLostWithHost).build();
-    }
-
-    /** Returns a copy with the state that the hypervisor now reports. */
-    public LocalGuest seenAs(Optional<GuestState> state) {
-        return LocalGuestBuilder.builder(this).state(state).build();
-    }
-
-    public LocalGuest withEnding(String why) {
-        return LocalGuestBuilder.builder(this).ending(why).build();
-    }
-
-    public LocalGuest withStartable(boolean startable) {
-        return LocalGuestBuilder.builder(this).startable(startable).build();
-    }
-
-    /** Returns a copy that records an attempt, so that it is not begun again. */
-    public LocalGuest withSeen(Attempt attempt) {
-        return LocalGuestBuilder.builder(this).seen(attempt).build();
-    }
-
-    public LocalGuest withSession(boolean hasSession) {
-        return LocalGuestBuilder.builder(this).hasSession(hasSession).build();
-    }
-
-    public LocalGuest withLastHere(boolean isLastHere) {
-        return LocalGuestBuilder.builder(this).isLastHere(isLastHere).build();
-    }
-
-    public LocalGuest withNotBefore(Instant moment) {
-        return LocalGuestBuilder.builder(this).notBefore(moment).build();
-    }
-
-    /** Returns a copy that records until when a failed start may still take effect. */
-    public LocalGuest withLateStart(Instant until) {
-        return LocalGuestBuilder.builder(this).lateStartUntil(until).build();
-    }
 }

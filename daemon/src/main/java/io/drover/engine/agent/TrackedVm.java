@@ -190,11 +190,11 @@ final class TrackedVm {
     }
 
     LocalGuest local() {
-        return memory.seenAs(state())
-                .shutDown(guest() != null && guest().isShutDown() && !reset.isBegun())
+        return memory.withState(state())
+                .withIsShutDown(guest() != null && guest().isShutDown() && !reset.isBegun())
                 .withEnding(ending())
-                .withSession(hasSession)
-                .withLastHere(known.isLastHere());
+                .withHasSession(hasSession)
+                .withIsLastHere(known.isLastHere());
     }
 
     /** Returns whether the guest is off, and has to stay so until its host can tell whether it crashed. */
@@ -287,17 +287,17 @@ final class TrackedVm {
 
     /** Sets the earliest time for the next attempt, after a call has failed or its obstacle has gone. */
     void nextAttemptAt(Instant time) {
-        memory = memory.withNotBefore(time);
+        memory = memory.withNotBefore(Optional.of(time));
     }
 
     /** Notes until when a failed or abandoned start may still take effect. */
     void startMayComeLate(Instant until) {
-        memory = memory.withLateStart(until);
+        memory = memory.withLateStartUntil(Optional.of(until));
     }
 
     /** Notes an attempt to migrate the guest, so that the attempt is not begun again. */
     void sendConsidered(LocalGuest.Attempt considered) {
-        memory = memory.withSeen(considered);
+        memory = memory.withSeen(Optional.of(considered));
     }
 
     void startUnanswered(Instant now) {

@@ -71,7 +71,7 @@
  *   <li>Is it shutting down? {@link ShutdownWait}, which holds a {@link StopState}.
  *   <li>May it still act on a cancelled request to shut down? {@link CancelledShutdown}.
  *   <li>What does a recovery know? {@link KnownAttempt}.
- *   <li>Is its registration being handed over? {@link HandOverProgress}.
+ *   <li>Is its registration being handed over? {@link HandOverProgress}, which holds a {@link HandOverState}.
  *   <li>When is the next attempt to remove a stale registration, and when is that a problem? {@link Repetition} and
  *       {@link RetirementAlarm}.
  *   <li>Which write or call is under way? {@link PendingActions}, which throws if the core begins a second one.

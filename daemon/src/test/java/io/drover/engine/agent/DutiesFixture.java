@@ -60,7 +60,7 @@ abstract class DutiesFixture {
     }
 
     static LocalGuest guest(GuestState state) {
-        return LocalGuest.UNKNOWN.seenAs(Optional.of(state));
+        return LocalGuest.UNKNOWN.withState(Optional.of(state));
     }
 
     static Optional<Duty> next(VmRecord record, LocalGuest guest) {

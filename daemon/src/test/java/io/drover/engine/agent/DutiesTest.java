@@ -77,7 +77,7 @@ class DutiesTest extends DutiesFixture {
         LocalGuest fresh = LocalGuest.UNKNOWN.withStartable(true);
         List<String> found = new ArrayList<>(List.of(name(next(record, fresh))));
         for (GuestState state : GuestState.values()) {
-            found.add(name(next(record, fresh.seenAs(Optional.of(state)))));
+            found.add(name(next(record, fresh.withState(Optional.of(state)))));
         }
 
         assertThat(found).containsExactly(absent, running, paused, off, saved, incoming, arrived, departed);
@@ -137,7 +137,7 @@ class DutiesTest extends DutiesFixture {
                 isSafeMode ? enabled.inSafeMode("test") : enabled.suspended(Optional.empty(), "test"));
 
         Optional<Duty> duty =
-                DUTIES.next(record(vm, phase("placed")), guest(state).lostWithHost(hasBooted), settings, NOW);
+                DUTIES.next(record(vm, phase("placed")), guest(state).withIsLostWithHost(hasBooted), settings, NOW);
 
         assertThat(duty.isPresent()).isEqualTo(acts);
     }
@@ -224,7 +224,7 @@ class DutiesTest extends DutiesFixture {
         for (VmRecord vm : preferences()) {
             for (LocalGuest guest : guests()) {
                 for (String phase : List.of("assigned", "placed", "leaving", "coming", "placed elsewhere", "stopped")) {
-                    assertThat(next(record(vm, phase(phase)), guest.withSession(true)))
+                    assertThat(next(record(vm, phase(phase)), guest.withHasSession(true)))
                             .isEmpty();
                 }
             }
@@ -247,8 +247,9 @@ class DutiesTest extends DutiesFixture {
             LocalGuest guest = LocalGuest.UNKNOWN.withStartable(startable);
             guests.add(guest);
             for (GuestState state : GuestState.values()) {
-                guests.add(guest.seenAs(Optional.of(state)));
-                guests.add(guest.seenAs(Optional.of(state)).withSeen(new LocalGuest.Attempt(OPERATION, 1)));
+                guests.add(guest.withState(Optional.of(state)));
+                guests.add(guest.withState(Optional.of(state))
+                        .withSeen(Optional.of(new LocalGuest.Attempt(OPERATION, 1))));
             }
         }
         return guests;
@@ -261,7 +262,7 @@ class DutiesTest extends DutiesFixture {
         Phase.Migrating migration = (Phase.Migrating) record.phase();
 
         assertThat(next(record, fresh)).contains(new Duty.Send(migration));
-        assertThat(next(record, fresh.withSeen(new LocalGuest.Attempt(OPERATION, 1))))
+        assertThat(next(record, fresh.withSeen(Optional.of(new LocalGuest.Attempt(OPERATION, 1)))))
                 .contains(new Duty.Recover());
     }
 
@@ -270,9 +271,9 @@ class DutiesTest extends DutiesFixture {
         VmRecord record = record(phase("leaving"));
         LocalGuest running = guest(GuestState.RUNNING);
 
-        assertThat(name(next(record, running.withSeen(new LocalGuest.Attempt(OPERATION, 2)))))
+        assertThat(name(next(record, running.withSeen(Optional.of(new LocalGuest.Attempt(OPERATION, 2))))))
                 .isEqualTo("Send");
-        assertThat(name(next(record, running.withSeen(new LocalGuest.Attempt(new OperationId("1-2"), 1)))))
+        assertThat(name(next(record, running.withSeen(Optional.of(new LocalGuest.Attempt(new OperationId("1-2"), 1))))))
                 .isEqualTo("Send");
     }
 
@@ -289,7 +290,7 @@ class DutiesTest extends DutiesFixture {
         VmRecord stopped =
                 record(phase("stopped")).withDesired(DesiredState.OFF).stopped(SELF);
         LocalGuest running = guest(GuestState.RUNNING);
-        LocalGuest late = running.withLateStart(NOW.plusSeconds(60));
+        LocalGuest late = running.withLateStartUntil(Optional.of(NOW.plusSeconds(60)));
 
         assertThat(next(stopped, running)).as("a person may have started it").isEmpty();
         assertThat(name(next(stopped, late))).isEqualTo("TURN_OFF_COPY");
@@ -308,7 +309,7 @@ class DutiesTest extends DutiesFixture {
         assertThat(next(stopped, running))
                 .contains(new Duty.Store(
                         stopped.assignedTo(SELF).claimedBy(SELF, INCARNATION), "runs here again, as desired"));
-        assertThat(name(next(stopped, running.withLateStart(NOW.plusSeconds(60)))))
+        assertThat(name(next(stopped, running.withLateStartUntil(Optional.of(NOW.plusSeconds(60))))))
                 .isEqualTo("TURN_OFF_COPY");
     }
 
@@ -324,7 +325,7 @@ class DutiesTest extends DutiesFixture {
     @CsvSource({"placed elsewhere, true, HAND_OVER", "placed elsewhere, false, -", "assigned elsewhere, true, -"})
     void savedMemoryGoesOnlyToTheVeryNextOwnerOnceThatHasClaimedTheVm(String phase, boolean isLastHere, String duty) {
         assertThat(name(DUTIES.handOver(
-                        record(phase(phase)), guest(GuestState.SAVED).withLastHere(isLastHere))))
+                        record(phase(phase)), guest(GuestState.SAVED).withIsLastHere(isLastHere))))
                 .isEqualTo(duty);
     }
 }

@@ -134,7 +134,7 @@ class RestartDutiesTest extends DutiesFixture {
 
     @Test
     void aStartThatMustWaitIsNotTriedBefore() {
-        LocalGuest guest = guest(GuestState.OFF).withStartable(true).withNotBefore(NOW.plusSeconds(2));
+        LocalGuest guest = guest(GuestState.OFF).withStartable(true).withNotBefore(Optional.of(NOW.plusSeconds(2)));
         VmRecord record = record(phase("placed"));
 
         assertThat(next(record, guest)).isEmpty();
@@ -148,7 +148,7 @@ class RestartDutiesTest extends DutiesFixture {
         VmRecord vm = ADDED.withSpec(VmSpecBuilder.builder(ADDED.spec())
                 .restartAfterShutdown(restarts)
                 .build());
-        Duty duty = next(record(vm, phase("placed")), guest(GuestState.OFF).shutDown(true))
+        Duty duty = next(record(vm, phase("placed")), guest(GuestState.OFF).withIsShutDown(true))
                 .orElseThrow();
         assertThat(((Duty.Store) duty).next().desired()).isEqualTo(desired);
     }
