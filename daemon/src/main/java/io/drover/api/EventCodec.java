@@ -10,7 +10,6 @@ import io.drover.model.event.Grounds;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.event.Topic;
-import io.drover.model.problem.LegacyMessages;
 import io.drover.platform.messages.Times;
 import java.util.Optional;
 
@@ -60,18 +59,6 @@ public final class EventCodec {
 
     private static Optional<String> given(String text) {
         return Optional.of(text).filter(value -> !value.isEmpty());
-    }
-
-    /** Returns an event with its kind, also if the agent that recorded it is too old to name one. */
-    static io.drover.proto.v1.Event typed(io.drover.proto.v1.Event event) {
-        if (!event.getKind().isEmpty()) {
-            return event;
-        }
-        Severity severity = Enums.SEVERITY.find(event.getSeverity()).orElse(Severity.INFO);
-        return Labelled.find(Topic.class, event.getTopic())
-                .map(topic -> LegacyMessages.event(severity, topic, event.getSubject(), event.getText()))
-                .map(reason -> withKind(event.toBuilder(), reason).build())
-                .orElse(event);
     }
 
     private static io.drover.proto.v1.Event.Builder withKind(io.drover.proto.v1.Event.Builder event, Reason reason) {

@@ -115,9 +115,7 @@ public final class EventFeed {
                                         ClusterServiceGrpc.getListEventsMethod(),
                                         question,
                                         PEER_CALL)
-                                .thenAccept(theirs -> theirs.getEventsList().stream()
-                                        .map(EventCodec::typed)
-                                        .forEach(newest::add)))
+                                .thenAccept(theirs -> theirs.getEventsList().forEach(newest::add)))
                 .thenApply(silent -> ListEventsResponse.newBuilder()
                         .addAllSilentNodes(silent)
                         .addAllEvents(newest.toList())

@@ -121,7 +121,7 @@ final class EventSubscription {
         public void onNext(WatchEventsResponse value) {
             synchronized (EventSubscription.this) {
                 if (stream != null && !ended) {
-                    theirs.add(new Theirs(EventCodec.typed(value.getEvent()), stream));
+                    theirs.add(new Theirs(value.getEvent(), stream));
                 }
             }
             drain();

@@ -26,11 +26,11 @@ final class WindowsCodec {
                 .setRefusal(membership.refusal());
         membership.cluster().otherRoles().forEach(role -> message.addOtherRoles(toProto(role)));
         membership.signals().forEach(signal -> message.addSignals(SignalCodec.toProto(signal)));
-        membership
-                .roleAnswers()
-                .ifPresent(answers -> message.getRoleAnswersBuilder()
-                        .addAllAnswers(
-                                answers.stream().map(WindowsCodec::toProto).toList()));
+        // Release 0.8.0 takes an agent that leaves this field out for one that cannot migrate a role.
+        message.getRoleAnswersBuilder()
+                .addAllAnswers(membership.roleAnswers().stream()
+                        .map(WindowsCodec::toProto)
+                        .toList());
         membership.powerAnswers().map(RolePowerCodec::toProto).ifPresent(message::setPowerAnswers);
         membership.obeyed().map(WindowsCodec::toProto).ifPresent(message::setObeyed);
         membership.late().map(WindowsCodec::toProto).ifPresent(message::setLate);
@@ -58,10 +58,9 @@ final class WindowsCodec {
                 message.getSignalsList().stream()
                         .flatMap(signal -> SignalCodec.fromProto(signal).stream())
                         .toList(),
-                Optional.of(message.getRoleAnswers().getAnswersList().stream()
-                                .map(WindowsCodec::fromProto)
-                                .toList())
-                        .filter(_ -> message.hasRoleAnswers()),
+                message.getRoleAnswers().getAnswersList().stream()
+                        .map(WindowsCodec::fromProto)
+                        .toList(),
                 fromProto(message.getLate()),
                 Optional.of(RolePowerCodec.fromProto(message.getPowerAnswers()))
                         .filter(_ -> message.hasPowerAnswers()));

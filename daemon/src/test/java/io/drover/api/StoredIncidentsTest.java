@@ -3,11 +3,12 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.drover.codec.Enums;
 import io.drover.codec.HistoryCodec;
 import io.drover.engine.history.Incidents;
+import io.drover.model.NodeId;
 import io.drover.model.event.Severity;
 import io.drover.model.event.Topic;
+import io.drover.model.problem.LegacyMessages;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetStatusResponse;
@@ -19,6 +20,7 @@ import io.drover.proto.v1.PastIncident;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,16 +37,14 @@ class StoredIncidentsTest {
     private final GetStatusResponse.Builder status =
             GetStatusResponse.newBuilder().addProblems("node hv1 is down");
 
+    /** Adds an event that was stored without its kind. */
     private void at(long second, Severity severity, Topic topic, String subject, String text) {
-        events.add(EventCodec.typed(Event.newBuilder()
-                .setAt(Times.toProto(NOON.plusSeconds(second)))
-                .setOrigin("hv2")
-                .setSequence(events.size())
-                .setSeverity(Enums.SEVERITY.toProto(severity))
-                .setTopic(topic.label())
-                .setSubject(subject)
-                .setText(text)
-                .build()));
+        events.add(EventCodec.toProto(new io.drover.model.event.Event(
+                NOON.plusSeconds(second),
+                new NodeId("hv2"),
+                events.size(),
+                LegacyMessages.event(severity, topic, subject, text),
+                Optional.empty())));
     }
 
     @BeforeEach

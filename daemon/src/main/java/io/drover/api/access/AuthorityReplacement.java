@@ -248,9 +248,6 @@ public record AuthorityReplacement(
     }
 
     private static String obstacle(String node, ExecutionException failure) {
-        if (Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED) {
-            throw refused("the agent of " + node + " is too old", "upgrade it first");
-        }
         return node
                 + ProblemTrailer.of(failure)
                         .map(problem -> problem.getCode().equals(RefusalCode.EXTERNAL_PKI.label())

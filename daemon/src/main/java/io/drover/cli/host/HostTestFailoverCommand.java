@@ -86,13 +86,6 @@ final class HostTestFailoverCommand extends WriteCommand {
         RehearseRequest request = request(client.status());
         RehearsalReport plan =
                 write(client, (stub, context) -> call(stub, context, request).next(), true, WITH_HOSTS);
-        if (isPlannedFailover && !plan.getPlannedFailover()) {
-            throw CommandException.of(
-                    ExitCode.REFUSED,
-                    "the test failover cannot start",
-                    "the agent is too old to test a planned failover",
-                    "upgrade the agents");
-        }
         Printer printer = program().printer();
         if (isDryRun()) {
             printer.print(() -> ProtoJson.tree(plan), () -> effects("would be done: ", plan));

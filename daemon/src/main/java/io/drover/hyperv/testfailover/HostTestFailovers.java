@@ -256,13 +256,13 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
     }
 
     @Override
-    public Optional<PauseTimes> timePause(List<Scratch> vms) {
+    public PauseTimes timePause(List<Scratch> vms) {
         if (vms.size() > PauseTimes.READS
                 || vms.stream().map(Scratch::tag).distinct().count() != 1) {
             throw new IllegalArgumentException(
                     vms.size() + " test VMs (expected: 1 to " + PauseTimes.READS + " of the same test failover)");
         }
-        return Optional.of(inTurn(vms.get(0), () -> work.orElseThrow().timePause(vms)));
+        return inTurn(vms.get(0), () -> work.orElseThrow().timePause(vms));
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.drover.hyperv.testfailover.TestFailoverHost.Portrait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -74,12 +73,11 @@ final class ScratchMoves {
             other.create(host, "");
             other.act(host, ScratchAct.START);
         }
-        Optional<PauseTimes> times = host.timePause(Stream.concat(Stream.of(this), others.stream())
+        PauseTimes times = host.timePause(Stream.concat(Stream.of(this), others.stream())
                 .map(ScratchMoves::scratch)
                 .toList());
         others.forEach(other -> other.act(host, ScratchAct.TURN_OFF));
-        return times.map(measured -> measured.judge(timeToPause))
-                .orElse(new Observation("nothing was measured", "its agent is too old for this step; upgrade it"));
+        return times.judge(timeToPause);
     }
 
     Portrait portrait(TestFailoverHost host) {

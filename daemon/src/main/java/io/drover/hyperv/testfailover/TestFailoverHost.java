@@ -61,9 +61,8 @@ public interface TestFailoverHost {
      * Times parallel reads and a pause of running scratch VMs, and resumes them.
      *
      * @param vms at least one
-     * @return empty if the host's agent is too old for that
      */
-    Optional<PauseTimes> timePause(List<Scratch> vms);
+    PauseTimes timePause(List<Scratch> vms);
 
     Portrait describe(Scratch vm);
 

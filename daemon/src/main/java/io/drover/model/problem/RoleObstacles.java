@@ -144,13 +144,6 @@ public final class RoleObstacles {
         return of(ObstacleKind.CLUSTER_ROLE, host + " does not report it", Remedy.of(ActionKind.SHOW_NODE, host));
     }
 
-    public static Obstacle oldAgent(NodeId host) {
-        return of(
-                ObstacleKind.CLUSTER_ROLE,
-                "the agent of " + host + " is too old to migrate a role",
-                "upgrade Drover on " + host + ", or move the role in Failover Cluster Manager");
-    }
-
     public static Obstacle notPassedOn(NodeId host, RoleOrder order) {
         return of(ObstacleKind.CLUSTER_ROLE, host + " has not passed the order on to Windows", order.cmdlet());
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param obeyed the last order whose outcome the polls have shown
  * @param refusal the likely reason why that order has had no effect; empty if it has had one
  * @param signals those that have been read, at times of their own
- * @param roleAnswers empty from an agent up to release 0.7.0, which migrates no single role
+ * @param roleAnswers what Windows has answered to the orders to migrate single roles
  * @param late the order whose call has paused or resumed the node after the order was over
  * @param powerAnswers empty from an agent up to release 0.8.0, which stops and starts no role
  */
@@ -19,7 +19,7 @@ public record WindowsMembership(
         Optional<WindowsOrder> obeyed,
         String refusal,
         List<SignalReport> signals,
-        Optional<List<RoleAnswer>> roleAnswers,
+        List<RoleAnswer> roleAnswers,
         Optional<WindowsOrder> late,
         Optional<List<PowerAnswer>> powerAnswers) {
     public WindowsMembership {
@@ -29,7 +29,7 @@ public record WindowsMembership(
 
     /** Describes what a poll has found, without any signal. */
     public WindowsMembership(WindowsCluster cluster, Optional<WindowsOrder> obeyed, String refusal) {
-        this(cluster, obeyed, refusal, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+        this(cluster, obeyed, refusal, List.of(), List.of(), Optional.empty(), Optional.empty());
     }
 
     public WindowsMembership withSignals(List<SignalReport> read) {
@@ -37,8 +37,7 @@ public record WindowsMembership(
     }
 
     public WindowsMembership withRoleAnswers(List<RoleAnswer> answers) {
-        return new WindowsMembership(
-                cluster, obeyed, refusal, signals, Optional.of(List.copyOf(answers)), late, powerAnswers);
+        return new WindowsMembership(cluster, obeyed, refusal, signals, List.copyOf(answers), late, powerAnswers);
     }
 
     public WindowsMembership withLate(Optional<WindowsOrder> order) {

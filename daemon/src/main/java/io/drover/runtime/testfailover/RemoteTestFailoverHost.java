@@ -28,7 +28,6 @@ import io.drover.proto.v1.ScratchServiceGrpc.ScratchServiceBlockingStub;
 import io.drover.proto.v1.TimePauseRequest;
 import io.drover.proto.v1.TimePauseResponse;
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +66,7 @@ record RemoteTestFailoverHost(String name, Channel channel) implements PlannedFa
                 answer.getBuild(),
                 answer.getGuardiansList(),
                 TestFailoverCodec.fromProto(answer.getKnown()),
-                answer.hasHandleObstacle() ? answer.getHandleObstacle() : "its agent is too old for this step");
+                answer.getHandleObstacle());
     }
 
     @Override
@@ -127,24 +126,15 @@ record RemoteTestFailoverHost(String name, Channel channel) implements PlannedFa
     }
 
     @Override
-    public Optional<PauseTimes> timePause(List<Scratch> vms) {
+    public PauseTimes timePause(List<Scratch> vms) {
         TimePauseRequest.Builder request = TimePauseRequest.newBuilder();
         vms.forEach(vm -> request.addVms(TestFailoverCodec.toProto(vm)));
-        return call(ACT, stub -> {
-            try {
-                TimePauseResponse answer = stub.timePause(request.build());
-                return Optional.of(new PauseTimes(
-                        vms.size(),
-                        Times.fromProto(answer.getPause()),
-                        Times.fromProto(answer.getReads()),
-                        answer.getOtherVms()));
-            } catch (StatusRuntimeException e) {
-                if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                    throw e;
-                }
-                return Optional.empty();
-            }
-        });
+        TimePauseResponse answer = call(ACT, stub -> stub.timePause(request.build()));
+        return new PauseTimes(
+                vms.size(),
+                Times.fromProto(answer.getPause()),
+                Times.fromProto(answer.getReads()),
+                answer.getOtherVms());
     }
 
     @Override

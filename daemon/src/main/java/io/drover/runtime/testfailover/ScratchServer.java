@@ -117,9 +117,8 @@ public final class ScratchServer extends ScratchServiceGrpc.ScratchServiceImplBa
     public void timePause(TimePauseRequest request, StreamObserver<TimePauseResponse> out) {
         answer(out, own -> {
             PauseTimes times = own.timePause(request.getVmsList().stream()
-                            .map(TestFailoverCodec::fromProto)
-                            .toList())
-                    .orElseThrow();
+                    .map(TestFailoverCodec::fromProto)
+                    .toList());
             return TimePauseResponse.newBuilder()
                     .setPause(Times.toProto(times.pause()))
                     .setReads(Times.toProto(times.reads()))

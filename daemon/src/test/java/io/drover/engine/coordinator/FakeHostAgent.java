@@ -154,8 +154,8 @@ final class FakeHostAgent {
                         && cluster.isLinked(host, cluster.host(migrating.source())))
                 .isPresent();
         LocalGuest guest = locals.getOrDefault(vm, LocalGuest.UNKNOWN)
-                .seenAs(Optional.ofNullable(host.guests.get(vm)))
-                .withSession(session);
+                .withState(Optional.ofNullable(host.guests.get(vm)))
+                .withHasSession(session);
         if (host.guests.get(vm) == GuestState.RUNNING) {
             // It has run: the next time that it is found off is a failure.
             guest = guest.withStartable(false);
@@ -177,7 +177,10 @@ final class FakeHostAgent {
             return call(record, call);
         } else if (duty instanceof Duty.Send send) {
             Phase.Migrating migration = send.migration();
-            locals.put(vm, local(vm).withSeen(new LocalGuest.Attempt(migration.operation(), migration.attempt())));
+            locals.put(
+                    vm,
+                    local(vm)
+                            .withSeen(Optional.of(new LocalGuest.Attempt(migration.operation(), migration.attempt()))));
             host.migrations.send(record, migration);
         } else if (duty instanceof Duty.MoveStorage) {
             // It takes its time; the test says how it ends.
@@ -219,7 +222,7 @@ final class FakeHostAgent {
         VmId vm = record.id();
         if (cluster.guestFaults.failsToStart(vm, id)) {
             Instant later = cluster.now().plusSeconds(2);
-            locals.put(vm, local(vm).withStartable(true).withNotBefore(later));
+            locals.put(vm, local(vm).withStartable(true).withNotBefore(Optional.of(later)));
             cluster.store(
                     duties.failed(record, "its disk is missing", cluster.now()).next());
             return false;

@@ -177,7 +177,7 @@ public final class WindowsModel {
                     Optional.ofNullable(obeyed.get(id)),
                     refusals.getOrDefault(id, ""),
                     signals.reports(),
-                    Optional.of(answers),
+                    answers,
                     Optional.empty(),
                     Optional.of(List.of())));
         });

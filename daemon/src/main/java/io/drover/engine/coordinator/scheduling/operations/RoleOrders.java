@@ -64,7 +64,7 @@ public final class RoleOrders {
                 .filter(host -> NodeStates.isHeard(host, view.now()))
                 .flatMap(NodeView::report)
                 .flatMap(NodeReport::windows)
-                .flatMap(WindowsMembership::roleAnswers)
+                .map(WindowsMembership::roleAnswers)
                 .stream()
                 .flatMap(List::stream)
                 .filter(answer ->

@@ -82,9 +82,7 @@ public final class RoleTargets {
         } else if (!role.get().state().isMovable()) {
             return Optional.of(RoleObstacles.notOnline(role.get().state()));
         }
-        return membership(step)
-                .filter(said -> said.roleAnswers().isEmpty())
-                .map(said -> RoleObstacles.oldAgent(step.source()));
+        return Optional.empty();
     }
 
     /** Returns the host with the most free memory of those that take a role. One that has failed to comes last. Windows itself
