@@ -30,8 +30,8 @@
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Never lower: 3.9.3, which Curator 5.9.0 brings along, loses committed data (ZOOKEEPER-4925). -->
     <zookeeper.version>3.10.0</zookeeper.version>
-    <!-- The Netty that this ZooKeeper was released with. -->
-    <zookeeper.netty.version>4.1.138.Final</zookeeper.netty.version>
+    <!-- The latest of the line that this ZooKeeper was released with. -->
+    <zookeeper.netty.version>4.1.142.Final</zookeeper.netty.version>
     <metrics.version>4.2.40</metrics.version>
     <prometheus.version>1.10.0</prometheus.version>
     <logback.version>1.6.10</logback.version>
@@ -80,9 +80,9 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.23.1</version>
+        <version>3.3.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -103,9 +103,9 @@
         </exclusions>
       </dependency>
       <dependency>
-        <groupId>org.yaml</groupId>
-        <artifactId>snakeyaml</artifactId>
-        <version>2.7</version>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>3.2</version>
       </dependency>
       <dependency>
         <!-- One guava for all: half of what brings it along asks for the Android edition of the same version. -->

@@ -37,13 +37,12 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <version>5.1.14</version>
         <configuration>
-          <!-- Generated code needs a runtime at least as new as its generator, also in the programs of users. -->
-          <protoc>4.33.5</protoc>
+          <protoc>${protobuf.version}</protoc>
           <plugins>
             <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>
               <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>1.83.1</version>
+              <version>${grpc.version}</version>
               <options>@generated=omit</options>
             </plugin>
           </plugins>

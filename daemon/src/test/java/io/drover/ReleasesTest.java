@@ -2,8 +2,6 @@ package io.drover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.drover.api.events.EventJournal;
@@ -71,6 +69,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Opens what each release has stored. {@code deploy/record-fixture} has made the files; never make one again. */
 class ReleasesTest {
@@ -269,7 +269,7 @@ class ReleasesTest {
     private static void assertTheHistoryIsKept(Path data) throws IOException {
         List<String> texts = new ArrayList<>();
         for (String line : Files.readAllLines(data.resolve("events/events.jsonl"))) {
-            texts.add(JSON.readTree(line).get("text").asText());
+            texts.add(JSON.readTree(line).get("text").asString());
         }
         try (EventJournal journal = EventJournal.open(data.resolve("events"), NODE, InstantSource.system())) {
             assertThat(journal.latest(1000))
@@ -294,7 +294,7 @@ class ReleasesTest {
         JsonNode stored = JSON.readTree(file.toFile());
         GuestFolder guest = GuestFolder.ofAgent(data.resolve("guests"), MOVING);
 
-        guest.keep(guest.spec().orElseThrow(), Instant.parse(stored.get("since").asText()));
+        guest.keep(guest.spec().orElseThrow(), Instant.parse(stored.get("since").asString()));
 
         assertHasEveryField(JSON.readTree(file.toFile()), stored);
         if (Files.exists(WatchdogProcess.folder(data).resolve("clustered"))) {

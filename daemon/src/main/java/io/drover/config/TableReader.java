@@ -1,15 +1,10 @@
 package io.drover.config;
 
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.csv.CsvFactory;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import io.drover.config.YamlNode.Entry;
 import io.drover.config.YamlNode.Mapping;
 import io.drover.config.YamlNode.Place;
 import io.drover.config.YamlNode.Scalar;
 import io.drover.config.YamlNode.Sequence;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +12,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
 
 /** Reads a table as spreadsheets and Export-Csv save it. Its first row has the keys, and each other becomes a mapping. */
 final class TableReader {
@@ -49,9 +50,10 @@ final class TableReader {
                 .findFirst()
                 .orElse(',');
         List<List<Scalar>> rows = new ArrayList<>();
-        try (CsvParser parser =
-                new CsvFactory().enable(CsvParser.Feature.TRIM_SPACES).createParser(table)) {
-            parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
+        try (JsonParser parser = new CsvMapper()
+                .reader(CsvSchema.emptySchema().withColumnSeparator(separator))
+                .with(CsvReadFeature.TRIM_SPACES)
+                .createParser(table)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.START_ARRAY) {
                     problems.stopAt(
@@ -61,10 +63,10 @@ final class TableReader {
                     List<Scalar> row = rows.getLast();
                     Place place = new Place(skipped + rows.size(), row.size() + 1);
                     problems.stopAt(YamlReader.KEYS_MAX, row.size(), place, "columns");
-                    row.add(new Scalar(place, parser.getText().replaceAll("^\\h+|(?<!\\h)\\h++$", "")));
+                    row.add(new Scalar(place, parser.getString().replaceAll("^\\h+|(?<!\\h)\\h++$", "")));
                 }
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             problems.add(new Place(skipped + rows.size(), 1), "", "a quotation mark is missing or out of place", "CSV");
             return List.of();
         }

@@ -1,18 +1,10 @@
 package io.drover.config;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import io.drover.config.YamlNode.Entry;
 import io.drover.config.YamlNode.Mapping;
 import io.drover.config.YamlNode.Place;
 import io.drover.config.YamlNode.Scalar;
 import io.drover.config.YamlNode.Sequence;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +12,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
  * Parses YAML into nodes with positions. Uses the parser's events directly, because reflective binding would lose the
@@ -73,17 +72,15 @@ public final class YamlReader {
                         .maxNestingDepth(NESTING_MAX)
                         .build())
                 .build();
-        try (YAMLParser parser = factory.createParser(text)) {
+        try (YAMLParser parser = (YAMLParser) factory.createParser(ObjectReadContext.empty(), text)) {
             return new YamlReader(problems, parser).documents();
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             problems.add(place(e), "", "malformed YAML: " + message(e), "YAML");
             return List.of();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
-    private List<YamlNode> documents() throws IOException {
+    private List<YamlNode> documents() {
         List<YamlNode> documents = new ArrayList<>();
         for (JsonToken first = parser.nextToken(); first != null; first = parser.nextToken()) {
             problems.stopAt(ITEMS_MAX, documents.size(), place(), "documents");
@@ -92,7 +89,7 @@ public final class YamlReader {
         return documents;
     }
 
-    private YamlNode node(JsonToken token, String path) throws IOException {
+    private YamlNode node(JsonToken token, String path) {
         return switch (token) {
             case START_OBJECT -> mapping(path);
             case START_ARRAY -> sequence(path);
@@ -100,14 +97,14 @@ public final class YamlReader {
         };
     }
 
-    private YamlNode scalar(String path) throws IOException {
+    private YamlNode scalar(String path) {
         if (parser.isCurrentAlias()) {
             problems.add(place(), path, "an alias is not supported", "the value itself");
         }
-        return new Scalar(place(), parser.getText());
+        return new Scalar(place(), parser.getString());
     }
 
-    private YamlNode sequence(String path) throws IOException {
+    private YamlNode sequence(String path) {
         Place place = place();
         List<YamlNode> items = new ArrayList<>();
         for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
@@ -117,7 +114,7 @@ public final class YamlReader {
         return new Sequence(place, items);
     }
 
-    private YamlNode mapping(String path) throws IOException {
+    private YamlNode mapping(String path) {
         Place place = place();
         Map<String, Entry> entries = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
@@ -136,13 +133,13 @@ public final class YamlReader {
     }
 
     private Place place() {
-        JsonLocation location = parser.currentTokenLocation();
+        TokenStreamLocation location = parser.currentTokenLocation();
         return new Place(location.getLineNr(), location.getColumnNr());
     }
 
     /** Uses the last position in the message, where the error surfaced. The exception's location may lag. */
-    private static Place place(JsonProcessingException e) {
-        JsonLocation location = e.getLocation();
+    private static Place place(JacksonException e) {
+        TokenStreamLocation location = e.getLocation();
         Place place = location == null ? Place.START : new Place(location.getLineNr(), location.getColumnNr());
         Matcher matcher = PLACE.matcher(e.getOriginalMessage());
         while (matcher.find()) {
@@ -152,7 +149,7 @@ public final class YamlReader {
     }
 
     /** Returns the message without the lines that it quotes from the file. */
-    private static String message(JsonProcessingException e) {
+    private static String message(JacksonException e) {
         return e.getOriginalMessage()
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith(" "))

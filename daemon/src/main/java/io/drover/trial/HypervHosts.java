@@ -1,7 +1,5 @@
 package io.drover.trial;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.platform.polling.Deadline;
 import io.drover.platform.polling.MonotonicClock;
 import io.drover.shell.CommandException;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs emulated Hyper-V hosts in a separate {@code drover-sim hyperv-hosts} process. */
 final class HypervHosts {
@@ -116,15 +116,15 @@ final class HypervHosts {
     private static Map<String, Host> read(JsonNode told, Optional<Path> keytab) {
         Optional<KerberosFiles> kerberos = keytab.map(file -> new KerberosFiles(
                 file,
-                told.path("trust").asText(),
-                told.path("clientCertificate").asText()));
+                told.path("trust").asString(""),
+                told.path("clientCertificate").asString("")));
         Map<String, Host> hosts = new LinkedHashMap<>();
         told.path("hosts")
                 .properties()
                 .forEach(host -> hosts.put(
                         host.getKey(),
                         new Host(
-                                host.getValue().asText(),
+                                host.getValue().asString(""),
                                 told.path("mounts").path(host.getKey()),
                                 told.path("smbServers").path(host.getKey()),
                                 kerberos)));

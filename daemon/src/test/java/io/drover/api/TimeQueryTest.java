@@ -2,7 +2,6 @@ package io.drover.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestException;
 import io.drover.platform.json.JsonMessages;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Uses the JSON that PowerShell and the web UI send. */
 class TimeQueryTest {
@@ -35,7 +35,7 @@ class TimeQueryTest {
     void aTimeIsParsedInTheClientsZone(String json, Instant expected) {
         JsonNode answer = ask(json).join();
 
-        assertThat(Instant.parse(answer.path("time").asText())).isEqualTo(expected);
+        assertThat(Instant.parse(answer.path("time").asString())).isEqualTo(expected);
         assertThat(answer.path("now").asBoolean()).isFalse();
     }
 

@@ -3,9 +3,6 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +23,9 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 @Order(5)
 @ResourceLock("the services that a process started here finds")
@@ -123,7 +123,7 @@ class LocalCommandTest {
         JsonNode tree = new ObjectMapper().readTree(up.out());
         assertThat(tree.get("agents")).hasSize(2);
         assertThat(tree.get("status").get("vms")).hasSize(3);
-        assertThat(tree.get("status").get("vms").findValuesAsText("node")).containsExactly("node1", "node2", "node1");
+        assertThat(tree.get("status").get("vms").findValuesAsString("node")).containsExactly("node1", "node2", "node1");
         assertThat(run().drover("status").exit()).as("found without --agents").isZero();
         List<ProcessHandle> processes = processes();
         assertThat(processes).as("two agents").hasSize(2).allMatch(ProcessHandle::isAlive);
@@ -227,11 +227,11 @@ class LocalCommandTest {
         Path directory = home.resolve(".drover/local");
         JsonNode config =
                 new YAMLMapper().readTree(directory.resolve("node2.yaml").toFile());
-        assertThat(config.get("cluster").textValue()).isEqualTo("local");
-        assertThat(config.get("dataDirectory").textValue())
+        assertThat(config.get("cluster").stringValue()).isEqualTo("local");
+        assertThat(config.get("dataDirectory").stringValue())
                 .isEqualTo(directory.resolve("node2").toString());
         assertThat(config.at("/zookeeper/embedded/id").intValue()).isEqualTo(2);
-        assertThat(config.get("hypervisor").get("type").textValue()).isEqualTo("simulated");
+        assertThat(config.get("hypervisor").get("type").stringValue()).isEqualTo("simulated");
         JsonNode first =
                 new YAMLMapper().readTree(directory.resolve("node1.yaml").toFile());
         assertThat(first.get("zookeeper").get("embedded").get("id").intValue()).isEqualTo(1);

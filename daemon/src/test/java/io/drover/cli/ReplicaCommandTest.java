@@ -2,8 +2,6 @@ package io.drover.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Timestamp;
 import io.drover.cli.output.Quantities;
 import io.drover.model.problem.ObstacleKind;
@@ -36,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ReplicaCommandTest {
     private static final ReplicaRecovery DC = replica("dc1")
@@ -259,7 +259,7 @@ class ReplicaCommandTest {
         assertThat(new ObjectMapper()
                         .readTree(json)
                         .at("/replicas/1/obstacles/0/kind")
-                        .asText())
+                        .asString())
                 .isEqualTo("no_replica");
         assertThat(failovers()).extracting(FailOverReplicasRequest::getNode).containsExactly("hv1");
     }

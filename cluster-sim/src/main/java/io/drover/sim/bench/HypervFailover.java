@@ -1,10 +1,10 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.sim.bench.HypervBenchCluster.Setup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Measures the loss of an emulated Hyper-V host. Each trial has a new cluster, because it leaves the VMs elsewhere. */
 record HypervFailover(Setup setup, PrintWriter out, RawFile figures) {

@@ -1,7 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.VmPriority;
@@ -22,6 +20,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One failover of all VMs of an emulated Hyper-V host.

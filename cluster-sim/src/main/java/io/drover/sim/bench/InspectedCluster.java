@@ -1,7 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.lab.DroverProgram;
 import io.drover.sim.lab.EmulatorControl;
@@ -11,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A sound, emulated Windows cluster with Storage Spaces Direct and without agents, for {@code drover inspect}. */
 final class InspectedCluster implements AutoCloseable {
@@ -65,8 +65,8 @@ final class InspectedCluster implements AutoCloseable {
         ProcessBuilder command = DroverProgram.of(program, folder)
                 .drover(List.of(
                         "inspect",
-                        site.at("/hosts/hv1").asText(),
-                        "--trusted-certificates=" + site.get("trust").asText(),
+                        site.at("/hosts/hv1").asString(""),
+                        "--trusted-certificates=" + site.get("trust").asString(""),
                         "--user=" + EmulatedHosts.USER,
                         "--password-file=" + Files.writeString(folder.resolve("password"), EmulatedHosts.USER),
                         "--limit=5m",
@@ -75,7 +75,7 @@ final class InspectedCluster implements AutoCloseable {
         command.environment()
                 .put(
                         "DROVER_JAVA_OPTS",
-                        "-Djdk.net.hosts.file=" + site.get("names").asText() + " -Xlog:gc:file="
+                        "-Djdk.net.hosts.file=" + site.get("names").asString("") + " -Xlog:gc:file="
                                 + folder.resolve("gc.log"));
         long begun = System.nanoTime();
         DroverProgram.run(command, folder.resolve("inspect.log"), Duration.ofMinutes(6), 0);

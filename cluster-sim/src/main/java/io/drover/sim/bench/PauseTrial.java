@@ -1,6 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.engine.watchdog.Deadlines;
 import io.drover.sim.bench.HypervBenchCluster.Guest;
 import io.drover.sim.bench.HypervBenchCluster.Setup;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * How an emulated Hyper-V host that lives on stops all its VMs when it loses its lease.

@@ -1,6 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
 import io.drover.model.event.EventKind;
 import io.drover.model.settings.LeaseTerms;
@@ -34,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Times failovers of real QEMU guests, by their serial logs. For one measurement; not thread-safe. */
 final class QemuFailover {

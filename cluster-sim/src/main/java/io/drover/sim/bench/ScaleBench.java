@@ -1,6 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.output.Format;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
@@ -22,6 +21,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Measures the cost of decisions in a large cluster. Hosts are simulated; agents and coordinator are real. */
 @Command(

@@ -1,7 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.GetAvailabilityRequest;
@@ -14,8 +12,9 @@ import io.drover.proto.v1.VmSpec;
 import io.drover.sim.lab.Waits;
 import io.grpc.StatusRuntimeException;
 import java.io.File;
-import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,6 +26,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Takes a {@link ScaleCluster} through a cold start, a drain, the coordinator's death, and queries. */
 final class ScaleTrial {
@@ -288,13 +289,13 @@ final class ScaleTrial {
 
     /** A guest's file changes only with its state. A new one has earlier ticks only after a pause or a migration. */
     private static boolean wasInterrupted(@Nullable JsonNode before, JsonNode now) {
-        if (now.required("state").asText().equals("DEPARTED")) {
+        if (now.required("state").asString("").equals("DEPARTED")) {
             return false;
         }
         return before != null
                 ? !before.equals(now)
-                : now.required("counterThen").asLong() > 0
-                        && now.required("token").asText().isEmpty();
+                : now.required("counterThen").asLong(0) > 0
+                        && now.required("token").asString("").isEmpty();
     }
 
     private Map<Path, JsonNode> guests() throws IOException {
@@ -302,8 +303,8 @@ final class ScaleTrial {
         for (String node : cluster.nodes()) {
             for (File file : guestFiles(node)) {
                 try {
-                    guests.put(file.toPath(), JSON.readTree(file));
-                } catch (FileNotFoundException e) {
+                    guests.put(file.toPath(), JSON.readTree(Files.readAllBytes(file.toPath())));
+                } catch (NoSuchFileException e) {
                     // It has just migrated away.
                 }
             }

@@ -1,6 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -27,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The same crashes as {@code bench failover}, in virtual time. */
 @Command(

@@ -1,7 +1,5 @@
 package io.drover.sim.hyperv;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.drover.sim.hyperv.host.EmulatedHost;
@@ -24,6 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A loopback endpoint that injects faults into running hosts: {@code POST /misbehave?name=NAME[&host=HOST][&on=false]},

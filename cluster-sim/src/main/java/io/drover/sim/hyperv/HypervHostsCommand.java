@@ -1,7 +1,5 @@
 package io.drover.sim.hyperv;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.wire.CallQueue;
@@ -26,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs emulated Hyper-V hosts until it is terminated. */
 @Command(
@@ -334,9 +333,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
                 .ifPresent(each ->
                         all.put("clientCertificate", each.toAbsolutePath().toString()));
         if (output == Output.JSON) {
-            out.println(new ObjectMapper()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .writeValueAsString(all));
+            out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(all));
         } else {
             addresses.forEach((host, address) -> out.println(host + "  " + address));
             all.forEach((name, value) -> {

@@ -1,7 +1,5 @@
 package io.drover.sim.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +10,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The control port of a {@link TestCluster}'s emulated Hyper-V hosts. Thread-safe. */
 public final class EmulatorControl {
@@ -40,7 +40,7 @@ public final class EmulatorControl {
      */
     @CanIgnoreReturnValue
     public String ask(String method, String request) {
-        URI where = URI.create(addresses.path("control").asText()
+        URI where = URI.create(addresses.path("control").asString("")
                 + request.replace("\\", "%5C").replace(" ", "%20"));
         try {
             HttpURLConnection call = (HttpURLConnection) where.toURL().openConnection(Proxy.NO_PROXY);

@@ -1,7 +1,5 @@
 package io.drover.sim.lab;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,6 +7,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.ObjectMapper;
 
 /** Records guest output and its timing until a file appears. */
 @Command(
@@ -55,7 +54,7 @@ public final class ObserveCommand implements Callable<Integer> {
             return stop[0];
         });
         Files.deleteIfExists(ready);
-        new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(output.toFile(), seen);
+        new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(output.toFile(), seen);
         return 0;
     }
 

@@ -1,7 +1,5 @@
 package io.drover.sim.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -14,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A cluster of real processes that {@code drover local up} starts on free ports, for benchmarks and tests alike. Its
@@ -71,7 +71,7 @@ public final class TestCluster implements AutoCloseable {
         }
         JsonNode agents = new JsonMapper().readTree(answer.toFile()).path("agents");
         List<String> found = new ArrayList<>();
-        agents.forEach(agent -> found.add(agent.asText()));
+        agents.forEach(agent -> found.add(agent.asString("")));
         addresses = List.copyOf(found);
     }
 

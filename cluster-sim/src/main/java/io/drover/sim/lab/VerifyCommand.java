@@ -1,6 +1,5 @@
 package io.drover.sim.lab;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.model.TimeOrder;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.ListOperationsRequest;
@@ -19,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares an observation with what the cluster reports, and prints both. */
 @Command(

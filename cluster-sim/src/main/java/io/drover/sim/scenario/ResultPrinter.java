@@ -1,6 +1,5 @@
 package io.drover.sim.scenario;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.drover.cli.output.Format;
 import io.drover.cli.output.Table;
 import java.io.PrintWriter;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
 
 /** Prints scenario results. */
 public final class ResultPrinter {
@@ -36,7 +36,7 @@ public final class ResultPrinter {
      *
      * @return the exit code: 0 if all expectations of all scenarios hold, otherwise 1
      */
-    public int end() throws JsonProcessingException {
+    public int end() throws JacksonException {
         long good = results.stream().filter(Result::isGood).count();
         if (format != Format.TABLE) {
             printAll();
@@ -77,7 +77,7 @@ public final class ResultPrinter {
         result.broken().forEach(text -> out.println("  BROKEN: " + text));
     }
 
-    private void printAll() throws JsonProcessingException {
+    private void printAll() throws JacksonException {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("scenarios", results.stream().map(ResultPrinter::tree).toList());
         out.println(format.text(tree));

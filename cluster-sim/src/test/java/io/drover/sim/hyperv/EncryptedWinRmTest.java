@@ -3,8 +3,6 @@ package io.drover.sim.hyperv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.Drover;
 import io.drover.hyperv.wsman.Kdc;
 import java.io.IOException;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Commands against hosts that have only HTTP, with the tickets of a real KDC. Their messages are decrypted by the
@@ -58,7 +58,7 @@ class EncryptedWinRmTest {
         }
 
         List<String> notChecked() throws IOException {
-            return json().get("notChecked").findValuesAsText("text");
+            return json().get("notChecked").findValuesAsString("text");
         }
     }
 
@@ -201,7 +201,7 @@ class EncryptedWinRmTest {
                                 .contains("hv3", "the answer is refused: it belongs to another request"),
                         text -> assertThat(text).contains("hv4", "the login failed", "Kerberos code 7"),
                         text -> assertThat(text).contains("hv5", "its name is not known"));
-        assertThat(ended.json().get("notChecked").findValuesAsText("remedy").getLast())
+        assertThat(ended.json().get("notChecked").findValuesAsString("remedy").getLast())
                 .startsWith("check its name");
     }
 

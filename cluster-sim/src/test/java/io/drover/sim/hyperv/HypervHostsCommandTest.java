@@ -2,8 +2,6 @@ package io.drover.sim.hyperv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.sim.DroverSim;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The command {@code drover-sim hyperv-hosts} as a process. */
 @Tag("integration")
@@ -51,16 +51,16 @@ class HypervHostsCommandTest {
         Process process = builder.start();
         try (BufferedReader said = process.inputReader()) {
             JsonNode addresses = json(said);
-            Caller hv1 = new Caller(URI.create(addresses.at("/hosts/hv1").asText()));
-            Caller hv2 = new Caller(URI.create(addresses.at("/hosts/hv2").asText()));
+            Caller hv1 = new Caller(URI.create(addresses.at("/hosts/hv1").asString()));
+            Caller hv2 = new Caller(URI.create(addresses.at("/hosts/hv2").asString()));
             assertThat(hv1.query("SELECT * FROM Msvm_ComputerSystem WHERE Name <> __SERVER"))
                     .hasSize(2);
-            assertThat(Path.of(addresses.at("/mounts/hv1/\\\\fs").asText(), "vms"))
+            assertThat(Path.of(addresses.at("/mounts/hv1/\\\\fs").asString(), "vms"))
                     .isAbsolute()
                     .isDirectory();
             String second = EmulatedHosts.spec(2).id();
             assertThat(hv2.requestState(second, 9).returnValue()).isEqualTo(32775);
-            URI control = URI.create(addresses.at("/control").asText());
+            URI control = URI.create(addresses.at("/control").asString());
             assertThat(control(control, "misbehave?name=invalid-state&host=hv2&on=false"))
                     .isEqualTo(200);
             assertThat(hv2.requestState(second, 9).returnValue()).isEqualTo(4096);

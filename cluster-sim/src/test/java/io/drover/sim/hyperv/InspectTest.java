@@ -3,8 +3,6 @@ package io.drover.sim.hyperv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.Drover;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.wsman.CimInvocation;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code drover inspect} in a process of its own, which knows no other names than those of three emulated hosts. */
 @Tag("integration")
@@ -49,7 +49,7 @@ class InspectTest {
 
         List<String> all(String list, String field) throws IOException {
             List<String> values = new ArrayList<>();
-            json().get(list).forEach(each -> values.add(each.at("/" + field).asText()));
+            json().get(list).forEach(each -> values.add(each.at("/" + field).asString()));
             return values;
         }
     }
@@ -249,7 +249,7 @@ class InspectTest {
         Ended ended = inspect(at("hv1"), "-o=json");
 
         assertThat(ended.code()).isOne();
-        assertThat(ended.json().get("verdict").asText()).isEqualTo("Incomplete");
+        assertThat(ended.json().get("verdict").asString()).isEqualTo("Incomplete");
         assertThat(ended.all("notChecked", "kind")).contains("memory", "signal", "hardware");
         assertThat(ended.all("notChecked", "text"))
                 .contains("whether role role1 can leave hv1: there is no reading of the free memory from hv2")

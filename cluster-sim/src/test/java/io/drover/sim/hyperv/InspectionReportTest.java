@@ -2,7 +2,6 @@ package io.drover.sim.hyperv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.sim.hypervadapter.DroverCommand;
 import io.drover.sim.hypervadapter.DroverCommand.Ended;
 import java.io.RandomAccessFile;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What {@code drover inspect} prints and saves. HV1 and HV2 are a Windows cluster with the role web on HV1. */
 @Tag("integration")
@@ -68,7 +68,7 @@ class InspectionReportTest extends ControlFixture {
     }
 
     private static List<String> all(JsonNode list, String field) {
-        return list.valueStream().map(each -> each.at("/" + field).asText()).toList();
+        return list.valueStream().map(each -> each.at("/" + field).asString()).toList();
     }
 
     @Test
@@ -130,7 +130,7 @@ class InspectionReportTest extends ControlFixture {
 
         JsonNode report = inspect(2, "-o=json", "--accept=windows_cluster:hv*").json();
 
-        assertThat(report.get("verdict").asText()).isEqualTo("Healthy");
+        assertThat(report.get("verdict").asString()).isEqualTo("Healthy");
         assertThat(all(report.get("hosts"), "drain/answer")).containsOnly("not checked");
         assertThat(all(report.get("estates"), "checks/other_vms")).containsOnly("not_checked");
     }
@@ -207,7 +207,7 @@ class InspectionReportTest extends ControlFixture {
         Ended ended = run("--replay=" + file("older"), "-o=json");
 
         assertThat(ended.code()).isZero();
-        assertThat(ended.json().at("/estates/0/checks/patches").asText()).isEqualTo("not_checked");
+        assertThat(ended.json().at("/estates/0/checks/patches").asString()).isEqualTo("not_checked");
         assertThat(ended.json().get("hosts").findValues("rebootPending")).isEmpty();
         assertThat(all(ended.json().get("advice"), "kind")).containsExactly("unread_facts", "unread_facts");
     }

@@ -1,7 +1,5 @@
 package io.drover.sim.hypervadapter;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.Drover;
 import io.drover.shell.Surroundings;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +11,8 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the command line as a script would. */
 public final class DroverCommand {

@@ -2,7 +2,6 @@ package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.hyperv.wsman.CimClass;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimNamespace;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /** {@code drover host} against emulated hosts, from the command line to the wire and back. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -75,11 +75,11 @@ class HostCommandsTest {
 
         assertThat(shown.code()).as(shown.err()).isEqualTo(1);
         JsonNode first = shown.json().get(0);
-        assertThat(first.get("host").asText()).isEqualTo("hv1.drover.test");
-        assertThat(first.get("settings").get("authentication").asText()).isEqualTo("kerberos");
+        assertThat(first.get("host").asString()).isEqualTo("hv1.drover.test");
+        assertThat(first.get("settings").get("authentication").asString()).isEqualTo("kerberos");
         assertThat(first.get("differences").size()).isEqualTo(1);
-        assertThat(first.get("differences").get(0).get("setting").asText()).isEqualTo("migrations");
-        assertThat(first.get("differences").get(0).get("wanted").asText()).isEqualTo("3");
+        assertThat(first.get("differences").get(0).get("setting").asString()).isEqualTo("migrations");
+        assertThat(first.get("differences").get(0).get("wanted").asString()).isEqualTo("3");
     }
 
     @Test
@@ -105,13 +105,13 @@ class HostCommandsTest {
         assertThat(done.code()).as(done.err()).isZero();
         for (JsonNode each : done.json()) {
             JsonNode settings = each.get("settings");
-            assertThat(settings.get("performance").asText()).isEqualTo("smb");
+            assertThat(settings.get("performance").asString()).isEqualTo("smb");
             assertThat(settings.get("migrations").asInt()).isEqualTo(3);
             assertThat(settings.get("storageMigrations").asInt()).isEqualTo(5);
             assertThat(settings.get("networks").toString())
                     .isEqualTo("[{\"subnet\":\"10.77.0.0/16\",\"priority\":4},"
                             + "{\"subnet\":\"fd00:7:0:0:0:0:0:0/64\",\"priority\":0}]");
-            assertThat(each.get("differences").findValuesAsText("state")).containsOnly("Done");
+            assertThat(each.get("differences").findValuesAsString("state")).containsOnly("Done");
         }
         Ended again = host("setup", wanted);
         assertThat(again.code()).isZero();
@@ -131,11 +131,11 @@ class HostCommandsTest {
         Ended done = host("setup");
 
         assertThat(done.code()).isEqualTo(1);
-        assertThat(done.json().get(0).get("problem").asText()).isEmpty();
-        assertThat(done.json().get(1).get("problem").asText())
+        assertThat(done.json().get(0).get("problem").asString()).isEmpty();
+        assertThat(done.json().get(1).get("problem").asString())
                 .contains("migrations")
                 .contains("not kept");
-        assertThat(done.json().get(1).get("differences").get(0).get("state").asText())
+        assertThat(done.json().get(1).get("differences").get(0).get("state").asString())
                 .isEqualTo("Failed");
     }
 
@@ -153,7 +153,7 @@ class HostCommandsTest {
                 "json");
 
         assertThat(done.code()).isEqualTo(1);
-        assertThat(done.json().get(0).get("problem").asText()).isNotEmpty();
+        assertThat(done.json().get(0).get("problem").asString()).isNotEmpty();
         assertThat(done.json().get(1).get("settings").get("migrations").asInt()).isEqualTo(3);
     }
 
@@ -179,9 +179,10 @@ class HostCommandsTest {
         assertThat(verified.code()).as(verified.out() + verified.err()).isZero();
         List<String> trials = new ArrayList<>();
         for (JsonNode each : verified.json()) {
-            if (each.get("check").asText().equals("trial move")) {
-                trials.add(each.get("host").asText() + " " + each.get("target").asText() + " "
-                        + each.get("state").asText());
+            if (each.get("check").asString().equals("trial move")) {
+                trials.add(
+                        each.get("host").asString() + " " + each.get("target").asString() + " "
+                                + each.get("state").asString());
             }
         }
         assertThat(trials).containsExactly("hv1.drover.test hv2.drover.test Ok", "hv2.drover.test hv1.drover.test Ok");
@@ -203,9 +204,9 @@ class HostCommandsTest {
     private static List<String> blocked(Ended verified, String host) throws IOException {
         List<String> checks = new ArrayList<>();
         for (JsonNode each : verified.json()) {
-            if (each.get("host").asText().equals(host)
-                    && each.get("state").asText().equals("Blocked")) {
-                checks.add(each.get("check").asText());
+            if (each.get("host").asString().equals(host)
+                    && each.get("state").asString().equals("Blocked")) {
+                checks.add(each.get("check").asString());
             }
         }
         return checks;
@@ -245,8 +246,8 @@ class HostCommandsTest {
         assertThat(lines).hasSizeGreaterThan(25);
         for (String each : lines) {
             JsonNode line = DroverCommand.json(each);
-            assertThat(line.get("request").get("kind").asText()).isEqualTo("wsman");
-            assertThat(line.get("xml").asText()).contains("Envelope");
+            assertThat(line.get("request").get("kind").asString()).isEqualTo("wsman");
+            assertThat(line.get("xml").asString()).contains("Envelope");
         }
         assertThat(String.join("", lines))
                 .doesNotContainIgnoringCase("hv1.drover.test")

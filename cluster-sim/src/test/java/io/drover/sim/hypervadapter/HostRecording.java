@@ -1,7 +1,5 @@
 package io.drover.sim.hypervadapter;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.hyperv.assumptions.Assumption;
 import io.drover.hyperv.assumptions.AssumptionResult;
 import io.drover.hyperv.assumptions.AssumptionResult.Status;
@@ -18,6 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What a records.jsonl shows of a host, without the values that differ from run to run.
@@ -37,18 +37,18 @@ record HostRecording(AssumptionTable table, Map<String, Set<String>> answers) {
         Map<String, Set<String>> answers = new TreeMap<>();
         for (String line : Files.readAllLines(file)) {
             JsonNode record = JSON.readTree(line);
-            String kind = record.at("/request/kind").asText();
+            String kind = record.at("/request/kind").asString();
             if (kind.equals("assumption")) {
                 results.add(new AssumptionResult(
-                        Assumption.valueOf(record.path("assumption").asText()),
-                        Status.valueOf(record.path("status").asText()),
+                        Assumption.valueOf(record.path("assumption").asString()),
+                        Status.valueOf(record.path("status").asString()),
                         ""));
             } else if (kind.equals("wsman")
-                    && !Set.of("AGENT", "CLEANUP").contains(record.path("test").asText())) {
+                    && !Set.of("AGENT", "CLEANUP").contains(record.path("test").asString())) {
                 Set<String> parts = answers.computeIfAbsent(
-                        subject(record.at("/request/xml").asText()), key -> new TreeSet<>());
+                        subject(record.at("/request/xml").asString()), key -> new TreeSet<>());
                 parts.add("HTTP " + record.path("status").asInt());
-                VALUE.matcher(record.path("xml").asText())
+                VALUE.matcher(record.path("xml").asString())
                         .results()
                         // It has a value only if a read happens to meet a VM between two states.
                         .filter(value -> !value.group(1).equals("OtherEnabledState"))

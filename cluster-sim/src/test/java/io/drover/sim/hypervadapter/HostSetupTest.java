@@ -2,7 +2,6 @@ package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.cli.FakeCluster;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanSession;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /** {@code drover host setup} with a cluster whose agent names its VMs. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -69,9 +69,9 @@ class HostSetupTest {
     private static List<String> startActions(Ended ended) throws IOException {
         List<String> told = new ArrayList<>();
         for (JsonNode each : ended.json().get(0).get("differences")) {
-            if (each.get("setting").asText().startsWith("start action of ")) {
-                told.add(each.get("setting").asText().substring("start action of ".length()) + " "
-                        + each.get("state").asText());
+            if (each.get("setting").asString().startsWith("start action of ")) {
+                told.add(each.get("setting").asString().substring("start action of ".length()) + " "
+                        + each.get("state").asString());
             }
         }
         return told;
@@ -118,8 +118,8 @@ class HostSetupTest {
         assertThat(StartActions.of(session, TwoHosts.GUID))
                 .as("another host has it open")
                 .isEqualTo(ALWAYS);
-        assertThat(done.json().get(0).get("problem").asText()).contains("VM 'web'", "left as it is");
-        assertThat(done.json().get(0).get("remedy").asText()).isNotEmpty();
+        assertThat(done.json().get(0).get("problem").asString()).contains("VM 'web'", "left as it is");
+        assertThat(done.json().get(0).get("remedy").asString()).isNotEmpty();
     }
 
     @Test
@@ -137,7 +137,7 @@ class HostSetupTest {
 
         assertThat(done.code()).isEqualTo(1);
         assertThat(startActions(done)).containsExactly("web Failed", "xlater Failed");
-        assertThat(done.json().get(0).get("problem").asText())
+        assertThat(done.json().get(0).get("problem").asString())
                 .contains("VM 'web'", "return value 32773", "VM 'xlater'", "return value 32769");
     }
 }

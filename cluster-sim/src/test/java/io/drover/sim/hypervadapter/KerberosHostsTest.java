@@ -3,8 +3,6 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.Drover;
 import io.drover.hyperv.wsman.Kdc;
 import io.drover.hyperv.wsman.SspiProbe;
@@ -32,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The adapter and the command against emulated hosts that take tickets of a real KDC, all in processes of their own. */
 @Tag("integration")
@@ -87,7 +87,7 @@ class KerberosHostsTest {
         adapter = java(
                 AdapterProcess.class,
                 List.of(CLIENT, keytab.toString()),
-                List.of(site.get("trust").asText()));
+                List.of(site.get("trust").asString()));
     }
 
     @AfterAll
@@ -101,7 +101,7 @@ class KerberosHostsTest {
             }
         }
         kdc.stop();
-        assertThat(GuestTicks.read(Path.of(site.get("storage").asText())).doubles())
+        assertThat(GuestTicks.read(Path.of(site.get("storage").asString())).doubles())
                 .isEmpty();
     }
 
@@ -136,7 +136,7 @@ class KerberosHostsTest {
     }
 
     private static String at(String host, String name) {
-        return name + ":" + URI.create(site.at("/hosts/" + host).asText()).getPort();
+        return name + ":" + URI.create(site.at("/hosts/" + host).asString()).getPort();
     }
 
     private static String ask(String line) throws IOException {
@@ -169,7 +169,7 @@ class KerberosHostsTest {
     }
 
     private static void misbehave(String host, String setting) throws Exception {
-        URI control = URI.create(site.get("control").asText() + "misbehave?host=" + host + "&name=" + setting);
+        URI control = URI.create(site.get("control").asString() + "misbehave?host=" + host + "&name=" + setting);
         HttpRequest request =
                 HttpRequest.newBuilder(control).POST(BodyPublishers.noBody()).build();
         assertThat(HttpClient.newHttpClient()
@@ -183,7 +183,7 @@ class KerberosHostsTest {
         Process windows = java(
                 SspiProbe.class,
                 List.of(CLIENT, keytab.toString()),
-                List.of(site.get("trust").asText()));
+                List.of(site.get("trust").asString()));
         String host = at("hv2", "hv2.drover.test");
         misbehave("hv2", "access-denied&on=true");
         try {
@@ -203,7 +203,7 @@ class KerberosHostsTest {
         Process windows = java(
                 SspiProbe.class,
                 List.of(CLIENT, keytab.toString()),
-                List.of(site.get("trust").asText()));
+                List.of(site.get("trust").asString()));
         String host = at("hv3", "hv3.drover.test");
         List<String> answers = new ArrayList<>();
         for (String level :
@@ -249,7 +249,7 @@ class KerberosHostsTest {
                 "inspect",
                 at("hv1", "hv1.drover.test"),
                 "--trusted-certificates",
-                site.get("trust").asText());
+                site.get("trust").asString());
     }
 
     /** Returns the hosts of which everything was read. */
@@ -260,7 +260,7 @@ class KerberosHostsTest {
                 Stream.concat(Stream.of(login), Stream.of("-o", "json")).toList());
         JsonNode said = new ObjectMapper().readTree(command.inputReader(StandardCharsets.UTF_8));
         assertThat(said.get("notChecked")).isEmpty();
-        return said.get("hosts").findValuesAsText("name");
+        return said.get("hosts").findValuesAsString("name");
     }
 
     private static Path configuration(String host) throws IOException {
@@ -276,7 +276,7 @@ class KerberosHostsTest {
                   address: %s
                   trustedCertificates: %s
                 """.formatted(
-                        host, site.get("trust").asText()));
+                        host, site.get("trust").asString()));
     }
 
     private static void assertThatTheCommandDoesAsWell(String host) throws Exception {
@@ -285,7 +285,7 @@ class KerberosHostsTest {
                 List.of("host", "settings", "--no-vms"),
                 List.of("--config", configuration(host).toString(), "-o", "json"));
         JsonNode said = new ObjectMapper().readTree(command.inputReader(StandardCharsets.UTF_8));
-        assertThat(said.get(0).get("host").asText()).isEqualTo("hv1.drover.test");
-        assertThat(said.get(0).at("/settings/authentication").asText()).isEqualTo("kerberos");
+        assertThat(said.get(0).get("host").asString()).isEqualTo("hv1.drover.test");
+        assertThat(said.get(0).at("/settings/authentication").asString()).isEqualTo("kerberos");
     }
 }

@@ -1,7 +1,5 @@
 package io.drover.sim.hypervadapter;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -19,6 +17,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Answers as a host once did, from the records of {@code drover host smoke-test}. A request that was recorded several times
@@ -40,8 +40,8 @@ final class RecordedHost implements AutoCloseable {
     RecordedHost(Path records) throws IOException {
         for (String line : Files.readAllLines(records)) {
             JsonNode record = JSON.readTree(line);
-            if (record.get("request").get("kind").asText().equals("wsman")) {
-                answers.computeIfAbsent(about(record.get("request").get("xml").asText()), key -> new ArrayDeque<>())
+            if (record.get("request").get("kind").asString().equals("wsman")) {
+                answers.computeIfAbsent(about(record.get("request").get("xml").asString()), key -> new ArrayDeque<>())
                         .add(record);
             }
         }
@@ -80,8 +80,8 @@ final class RecordedHost implements AutoCloseable {
             }
             Matcher message = MESSAGE.matcher(request);
             String answer = message.find()
-                    ? RELATES.matcher(record.get("xml").asText()).replaceAll("$1" + message.group(1) + "$2")
-                    : record.get("xml").asText();
+                    ? RELATES.matcher(record.get("xml").asString()).replaceAll("$1" + message.group(1) + "$2")
+                    : record.get("xml").asString();
             byte[] body = answer.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/soap+xml;charset=UTF-8");
             exchange.sendResponseHeaders(record.get("status").asInt(), body.length);

@@ -2,7 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.tls.TlsFolder;
 import io.drover.tls.TlsKeys;
 import io.grpc.Status;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The CA is replaced while one host is down, and the coordinator is killed halfway. */
 interface AuthoritySteps extends SecuredSteps {
@@ -133,14 +133,14 @@ interface AuthoritySteps extends SecuredSteps {
         return secured()
                 .json("web-ui --as anna --agents " + secured().address(node))
                 .required("url")
-                .asText();
+                .asString();
     }
 
     private String token(String node) throws IOException {
         return secured()
                 .json("node token " + ABSENT + " --agents " + secured().address(node))
                 .required("token")
-                .asText();
+                .asString();
     }
 
     private List<String> stateChanges() throws IOException, InterruptedException {

@@ -61,7 +61,7 @@ interface HostErrorSteps extends ReplicaPairSteps {
         var host = (HypervisorConfig.Hyperv)
                 ConfigFile.read(cluster().configOf("node1")).hypervisor();
         Path file = new Mounts(host.mounts())
-                .localPath(pair().json("vm show bare").findValue("definition").asText())
+                .localPath(pair().json("vm show bare").findValue("definition").asString())
                 .orElseThrow();
 
         Path backup = Files.move(file, file.resolveSibling("backup"));

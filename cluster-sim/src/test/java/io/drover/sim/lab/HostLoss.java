@@ -3,11 +3,11 @@ package io.drover.sim.lab;
 import static io.drover.sim.lab.ReplicaPair.CHAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Leads a {@link ReplicaPair} through the loss of node1, as docs/replica.md does. The steps of {@link LostHostSteps} share
@@ -83,7 +83,7 @@ final class HostLoss {
         cluster.until(() -> {
             JsonNode vms = cluster.vms();
             assertThat(vms.findValues("safeUntil")).hasSameSizeAs(ReplicaPair.VMS);
-            assertThat(vms.findValuesAsText("startAction")).containsOnly("delayed");
+            assertThat(vms.findValuesAsString("startAction")).containsOnly("delayed");
         });
         restartsAtLoss = pair.restarts(CHAIN);
         touchesAtLoss = new HashMap<>();

@@ -74,7 +74,7 @@ interface HostProcedureSteps extends OnJoinedHosts {
 
         cluster()
                 .until(() -> assertThat(
-                                hosts().json("validate").path("rehearsals").findValuesAsText("outcome"))
+                                hosts().json("validate").path("rehearsals").findValuesAsString("outcome"))
                         .containsExactly("Takeovers", "Takeovers", "Never"));
         assertThat(cluster().report("states")).hasSameSizeAs(registrations);
         assertThat(List.of(restarts(DB), restarts(WEB))).isEqualTo(restarts);

@@ -116,7 +116,7 @@ class HypervBusyHostTest {
                     .hasSize(VMS);
             assertThat(cluster.vms())
                     .hasSize(VMS)
-                    .allMatch(vm -> vm.path("state").asText().equals("Running"));
+                    .allMatch(vm -> vm.path("state").asString().equals("Running"));
         });
     }
 

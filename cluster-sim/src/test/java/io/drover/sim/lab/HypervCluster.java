@@ -3,8 +3,6 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.sim.DroverSim;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -26,6 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A {@link TestCluster} on emulated Hyper-V hosts, with the commands that people type and assertions on their results. HV1 is the
@@ -356,8 +356,8 @@ final class HypervCluster implements AutoCloseable {
     /** Returns a field of a VM's status. */
     String field(String vm, String name) throws IOException {
         for (JsonNode each : vms()) {
-            if (each.path("name").asText().equals(vm)) {
-                return each.path(name).asText();
+            if (each.path("name").asString().equals(vm)) {
+                return each.path(name).asString();
             }
         }
         return "";
@@ -440,7 +440,7 @@ final class HypervCluster implements AutoCloseable {
         Map<String, JsonNode> found = new HashMap<>();
         JSON.readTree(report("vms").getFirst())
                 .forEachEntry((host, vms) -> vms.valueStream()
-                        .filter(each -> each.path("Name").asText().equals(vm))
+                        .filter(each -> each.path("Name").asString().equals(vm))
                         .forEach(each -> found.put(host, each)));
         return found;
     }
@@ -451,8 +451,8 @@ final class HypervCluster implements AutoCloseable {
                 .readTree(report("vms").getFirst())
                 .path(host)
                 .valueStream()
-                .filter(vm -> vms.contains(vm.path("Name").asText()))
-                .map(vm -> vm.path("AutomaticStartupAction").asText())
+                .filter(vm -> vms.contains(vm.path("Name").asString()))
+                .map(vm -> vm.path("AutomaticStartupAction").asString())
                 .toList();
     }
 }

@@ -170,7 +170,7 @@ class HypervSlowHostTest {
             assertThat(running()).hasSize(VMS);
             assertThat(cluster.vms())
                     .hasSize(VMS)
-                    .allMatch(vm -> vm.path("state").asText().equals("Running"));
+                    .allMatch(vm -> vm.path("state").asString().equals("Running"));
         });
         GuestTicks before = cluster.truth();
         cluster.until(() -> {

@@ -3,7 +3,6 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code drover host test-failover} with whole agents on emulated hosts. */
 @WithClusters
@@ -40,9 +40,9 @@ class HypervTestFailoverTest {
         Command.Result passed = cluster.succeeds(
                 "host", "test-failover", "node1", "node2", "--restart-service", "--watch", "2s", "--yes", "-o", "json");
         assertThat(JSON.readTree(passed.out()).findParents("verdict"))
-                .filteredOn(step -> !step.path("verdict").asText().equals("Passed"))
+                .filteredOn(step -> !step.path("verdict").asString().equals("Passed"))
                 .as("only a real file server closes handles")
-                .extracting(step -> step.path("name").asText())
+                .extracting(step -> step.path("name").asString())
                 .containsExactly("closing handles", "closing handles");
         assertThat(outcomes(cluster)).containsExactly("Checkpoints", "Takeovers", "Never");
         cluster.succeeds("node", "resume", "node1", "--yes");
@@ -96,6 +96,6 @@ class HypervTestFailoverTest {
     private static List<String> outcomes(HypervCluster cluster) throws IOException {
         return JSON.readTree(cluster.drover("validate", "-o", "json").out())
                 .path("rehearsals")
-                .findValuesAsText("outcome");
+                .findValuesAsString("outcome");
     }
 }

@@ -3,7 +3,6 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionTimeoutException;
+import tools.jackson.databind.ObjectMapper;
 
 /** A webhook on loopback that keeps the text of each notification of one cluster. Thread-safe. */
 final class Inbox implements AutoCloseable {
@@ -34,7 +34,7 @@ final class Inbox implements AutoCloseable {
                 messages.add(new ObjectMapper()
                         .readTree(exchange.getRequestBody())
                         .path("text")
-                        .asText());
+                        .asString());
                 exchange.sendResponseHeaders(204, -1);
             }
         });

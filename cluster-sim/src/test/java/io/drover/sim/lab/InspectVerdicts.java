@@ -2,8 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.sim.hyperv.EmulatedHosts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Compares what {@code drover inspect} and real agents say about the same emulated hosts.
@@ -45,54 +45,54 @@ record InspectVerdicts(HypervCluster cluster, Path folder) {
         Map<String, String> verdicts = new TreeMap<>();
         JsonNode status = json("status");
         for (JsonNode node : status.get("nodes")) {
-            String host = node.get("name").asText().replace("node", "hv");
+            String host = node.get("name").asString().replace("node", "hv");
             JsonNode drain = node.get("drain");
             String answer = drain.path("possible").asBoolean() ? "yes" : "no";
             verdicts.put("drain " + host, drain.path("notChecked").asBoolean() ? "not checked" : answer);
-            verdicts.put("reboot " + host, node.at("/windows/mayGoDown/answer").asText());
+            verdicts.put("reboot " + host, node.at("/windows/mayGoDown/answer").asString());
         }
         json("capacity")
                 .get("windowsLosses")
                 .forEach(loss -> verdicts.put(
-                        "loss " + loss.get("node").asText(),
-                        loss.at("/failOver/answer").asText()));
+                        "loss " + loss.get("node").asString(),
+                        loss.at("/failOver/answer").asString()));
         for (int i = 0; i < status.get("problems").size(); i++) {
             JsonNode problem = status.get("problemDetails").get(i);
-            if (problem.get("kind").asText().equals("windows_cluster_degraded")) {
+            if (problem.get("kind").asString().equals("windows_cluster_degraded")) {
                 verdicts.put(
-                        "problem " + problem.get("cause").asText(),
-                        status.get("problems").get(i).asText());
+                        "problem " + problem.get("cause").asString(),
+                        status.get("problems").get(i).asString());
             }
         }
         status.get("vms")
                 .findValues("findings")
                 .forEach(findings -> findings.forEach(finding ->
-                        verdicts.put("replication " + finding.get("kind").asText(), "found")));
+                        verdicts.put("replication " + finding.get("kind").asString(), "found")));
         return withRoles(verdicts, status);
     }
 
     private Map<String, String> ofInspect() throws IOException {
         Path password = Files.writeString(folder.resolve("password"), EmulatedHosts.USER);
         List<String> hosts = new ArrayList<>();
-        cluster.addresses().get("hosts").forEach(address -> hosts.add(address.asText()));
+        cluster.addresses().get("hosts").forEach(address -> hosts.add(address.asString()));
         JsonNode inspection = json("inspect --user drover --password-file " + password + " " + String.join(" ", hosts));
         Map<String, String> verdicts = new TreeMap<>();
         for (JsonNode host : inspection.get("hosts")) {
-            String name = host.get("name").asText();
-            verdicts.put("drain " + name, host.at("/drain/answer").asText());
-            verdicts.put("reboot " + name, host.at("/mayGoDown/answer").asText());
-            verdicts.put("loss " + name, host.at("/failOver/answer").asText());
+            String name = host.get("name").asString();
+            verdicts.put("drain " + name, host.at("/drain/answer").asString());
+            verdicts.put("reboot " + name, host.at("/mayGoDown/answer").asString());
+            verdicts.put("loss " + name, host.at("/failOver/answer").asString());
         }
         for (String list : List.of("problems", "advice")) {
             for (JsonNode finding : inspection.get(list)) {
-                String kind = finding.get("kind").asText();
-                if (finding.get("subject").asText().equals("files")) {
+                String kind = finding.get("kind").asString();
+                if (finding.get("subject").asString().equals("files")) {
                     verdicts.put("replication " + kind, "found");
                 } else if (list.equals("problems")
                         && !Set.of("not_an_owner", "no_memory", "not_clustered", "node_paused")
                                 .contains(kind)) {
                     // The status has those four among the reasons of its answers, and not as problems.
-                    verdicts.put("problem " + kind, finding.get("text").asText());
+                    verdicts.put("problem " + kind, finding.get("text").asString());
                 }
             }
         }
@@ -102,8 +102,8 @@ record InspectVerdicts(HypervCluster cluster, Path folder) {
     private static Map<String, String> withRoles(Map<String, String> verdicts, JsonNode report) {
         report.at("/windowsClusters/0/roles")
                 .forEach(role -> verdicts.put(
-                        "role " + role.get("name").asText(),
-                        role.at("/failOver/answer").asText()));
+                        "role " + role.get("name").asString(),
+                        role.at("/failOver/answer").asString()));
         return verdicts;
     }
 }

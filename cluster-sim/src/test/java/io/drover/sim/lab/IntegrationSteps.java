@@ -2,7 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.fencing.redfish.FakeRedfish;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** BMCs and email are set up, keep their secrets, and serve when a host is lost. */
 interface IntegrationSteps extends SecuredSteps {
@@ -70,7 +70,7 @@ interface IntegrationSteps extends SecuredSteps {
         Files.delete(keys);
 
         assertThat(secured().json("restore " + backup + " --yes").required("effects"))
-                .extracting(JsonNode::asText)
+                .extracting(JsonNode::asString)
                 .containsExactly("add bmc node3");
         cluster().until(() -> assertThat(keys).exists());
     }

@@ -2,9 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.config.ConfigFile;
 import io.drover.zookeeper.ensemble.TestPorts;
@@ -20,6 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Emulated Hyper-V hosts that become a secured cluster by {@code cluster create} and {@code node join}. Unlike those of
@@ -137,7 +137,7 @@ final class JoinedHosts implements AutoCloseable {
         String host = node.replace("node", "hv");
         ObjectNode section = JSON.createObjectNode()
                 .put("type", "hyperv")
-                .put("address", cluster.addresses().path("hosts").path(host).asText())
+                .put("address", cluster.addresses().path("hosts").path(host).asString())
                 .put("authentication", "basic")
                 .put("user", "drover")
                 .put("passwordFile", folder.resolve("hyperv-password").toString())
@@ -270,16 +270,16 @@ final class JoinedHosts implements AutoCloseable {
         cluster.until(() -> {
             JsonNode status = json("status");
             for (JsonNode node : status.path("nodes")) {
-                if (node.path("state").asText().equals("Paused")) {
-                    cluster.run("node resume " + node.path("name").asText() + " --failback none");
+                if (node.path("state").asString().equals("Paused")) {
+                    cluster.run("node resume " + node.path("name").asString() + " --failback none");
                 }
             }
-            assertThat(status.path("coordinator").asText())
+            assertThat(status.path("coordinator").asString())
                     .as("the coordinator")
                     .isNotEmpty();
             assertThat(status.path("nodes"))
-                    .map(node -> node.path("name").asText() + " "
-                            + node.path("state").asText())
+                    .map(node -> node.path("name").asString() + " "
+                            + node.path("state").asString())
                     .isEqualTo(nodes().stream().map(node -> node + " Up").toList());
             JsonNode quorum = status.path("quorum");
             assertThat(quorum.path("alive").asInt()).as(quorum.toString()).isEqualTo(nodes().size());

@@ -4,13 +4,13 @@ import static io.drover.sim.lab.ReplicaPair.CHAIN;
 import static io.drover.sim.lab.ReplicaPair.copyOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.sim.lab.HostLoss.Stage;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** From the alert about a dead host to the return of its VMs. */
 interface LostHostSteps extends ReplicaPairSteps {
@@ -72,12 +72,12 @@ interface LostHostSteps extends ReplicaPairSteps {
     }
 
     private void assertCoversTheLostWrites(JsonNode recovery) {
-        String vm = recovery.path("vm").asText();
+        String vm = recovery.path("vm").asString();
         assertThat(recovery.path("obstacles")).isEmpty();
-        assertThat(recovery.path("startAction").asText()).isEqualTo("delayed");
-        Instant safeUntil = Instant.parse(recovery.path("safeUntil").asText());
+        assertThat(recovery.path("startAction").asString()).isEqualTo("delayed");
+        Instant safeUntil = Instant.parse(recovery.path("safeUntil").asString());
         Instant kept = Instant.parse(
-                copyOn("HV2", vm, loss().countersAtLoss()).path("at").asText());
+                copyOn("HV2", vm, loss().countersAtLoss()).path("at").asString());
         assertThat(cluster().truth().ticks(ReplicaPair.idOf(vm)))
                 .filteredOn(tick -> tick.at().isAfter(kept))
                 .as("the lost writes of " + vm)
@@ -142,7 +142,7 @@ interface LostHostSteps extends ReplicaPairSteps {
 
     /** Leaves out how it relates to the other copy, which the failover changes. */
     private static JsonNode oldCopy(String vm, JsonNode counters) {
-        return copyOn("HV1", vm, counters).<ObjectNode>deepCopy().without(List.of("replication", "lacking"));
+        return ((ObjectNode) copyOn("HV1", vm, counters)).deepCopy().without(List.of("replication", "lacking"));
     }
 
     @Test
@@ -184,7 +184,7 @@ interface LostHostSteps extends ReplicaPairSteps {
 
         assertThat(copyOn("HV1", ReplicaPair.PRINT, pair().counters())
                         .path("state")
-                        .asText())
+                        .asString())
                 .isEqualTo("RUNNING");
         assertThat(cluster().truth().doubles()).isEmpty();
     }

@@ -121,7 +121,7 @@ interface LostMajoritySteps extends OnJoinedHosts {
                         .filteredOn(outage -> !outage.path("planned").asBoolean())
                         .last()
                         .satisfies(outage -> {
-                            assertThat(outage.path("cause").asText()).isEqualTo(cause);
+                            assertThat(outage.path("cause").asString()).isEqualTo(cause);
                             assertThat(outage.path("length").asDouble()).isCloseTo(seconds, within(TOLERANCE_SECONDS));
                         }));
         assertThat(cluster().run("uptime " + vm + " --csv outages")).contains(",unplanned," + cause + ",");

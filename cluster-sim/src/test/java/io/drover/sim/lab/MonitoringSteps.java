@@ -3,7 +3,6 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.LocalKeys;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** The cluster as PowerShell, Prometheus, a webhook, a mail server and a syslog server see it. */
 interface MonitoringSteps extends SecuredSteps {
@@ -56,7 +56,7 @@ interface MonitoringSteps extends SecuredSteps {
     default void everyQueryOfTheDashboardAndEveryMetricOfTheRulesHasData() throws IOException {
         List<String> queries = new ArrayList<>(new ObjectMapper()
                 .readTree(Path.of("../deploy/grafana/drover.json").toFile())
-                .findValuesAsText("expr"));
+                .findValuesAsString("expr"));
         assertThat(queries).hasSizeGreaterThan(20);
         Pattern.compile("drover_\\w+")
                 .matcher(Files.readString(LabPrometheus.SHIPPED.resolve("drover.rules.yml")))
@@ -95,7 +95,7 @@ interface MonitoringSteps extends SecuredSteps {
                 .json("status")
                 .path("nodes")
                 .valueStream()
-                .map(node -> node.path("name").asText())
+                .map(node -> node.path("name").asString())
                 .toList();
         secured().addEmail();
         // A node sends without quorum only once it has enrolled as a sender, and has noted that in its data folder.

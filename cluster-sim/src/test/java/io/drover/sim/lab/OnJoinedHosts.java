@@ -33,7 +33,7 @@ interface OnJoinedHosts {
     /** Returns the hosts that run a VM, by their own account. */
     default List<String> runningOn(String vm) throws IOException, InterruptedException {
         return cluster().registrations(vm).entrySet().stream()
-                .filter(each -> each.getValue().path("State").asText().equals("RUNNING"))
+                .filter(each -> each.getValue().path("State").asString().equals("RUNNING"))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -42,7 +42,7 @@ interface OnJoinedHosts {
         cluster()
                 .until(() -> assertThat(cluster().vms())
                         .filteredOn(vm -> vm.at("/failover/possible").asBoolean())
-                        .map(vm -> vm.path("name").asText())
+                        .map(vm -> vm.path("name").asString())
                         .contains(vms));
     }
 

@@ -7,12 +7,12 @@ import static io.drover.sim.lab.ReplicaPair.TURN;
 import static io.drover.sim.lab.ReplicaPair.VMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Drains and updates restart replicated VMs on the other host, and lose no write. */
 interface PlannedFailoverSteps extends ReplicaPairSteps {
@@ -38,8 +38,7 @@ interface PlannedFailoverSteps extends ReplicaPairSteps {
 
         awaitWithAllWrites(CHAIN, "node1");
         pair().assertRestartsSince(restarts, 2);
-        assertThat(pair().counters().fieldNames())
-                .toIterable()
+        assertThat(pair().counters().propertyNames())
                 .as("the test VM is gone")
                 .containsExactlyInAnyOrderElementsOf(VMS);
     }

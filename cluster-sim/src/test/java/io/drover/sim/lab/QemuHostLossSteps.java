@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -13,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The coordinator's host loses its power, once, and the operator asks what has happened. */
 interface QemuHostLossSteps extends QemuSteps {
@@ -111,7 +111,7 @@ interface QemuHostLossSteps extends QemuSteps {
                     .at("/vms/0");
             assertThat(uptime.at("/all/unknown").asDouble()).as("%s", uptime).isPositive();
             assertThat(uptime.get("outages")).as("%s", uptime).anySatisfy(outage -> {
-                assertThat(outage.get("cause").asText()).isEqualTo("host_lost");
+                assertThat(outage.get("cause").asString()).isEqualTo("host_lost");
                 assertThat(outage.get("length").asDouble())
                         .isCloseTo(loss.outage().toMillis() / 1e3, within(8.0));
             });

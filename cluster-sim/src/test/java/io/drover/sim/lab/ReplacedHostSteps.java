@@ -3,14 +3,14 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A dead host is replaced by one of the same name. Events and incidents outlast the host that recorded them. */
 interface ReplacedHostSteps extends OnJoinedHosts {
@@ -18,7 +18,7 @@ interface ReplacedHostSteps extends OnJoinedHosts {
     @Order(7)
     default void theDeadCoordinatorIsReplacedAndItsHistoryStays() throws Exception {
         HypervCluster cluster = cluster();
-        String lost = hosts().json("status").path("coordinator").asText();
+        String lost = hosts().json("status").path("coordinator").asString();
         List<String> others = hosts().nodesBut(lost);
         // The host comes back with its old registrations, so it loses a VM that no other step needs.
         for (String vm : List.of(DB, WEB)) {
@@ -44,7 +44,7 @@ interface ReplacedHostSteps extends OnJoinedHosts {
         cluster.until(() -> assertThat(hosts().json("events --limit 10000"))
                 .containsAll(before)
                 .doesNotHaveDuplicates()
-                .filteredOn(event -> event.path("origin").asText().equals(lost)
+                .filteredOn(event -> event.path("origin").asString().equals(lost)
                         && event.path("sequence").asInt() == 1)
                 .as("the first events of the old host and of the new one")
                 .hasSize(2));
@@ -79,9 +79,9 @@ interface ReplacedHostSteps extends OnJoinedHosts {
     private JsonNode awaitEndedIncident(String lost) throws IOException {
         cluster().until(() -> {
             JsonNode incident = hosts().json("incident").path("incident");
-            assertThat(incident.path("summary").asText()).containsPattern("the cluster lost .*" + lost);
+            assertThat(incident.path("summary").asString()).containsPattern("the cluster lost .*" + lost);
             assertThat(incident.path("outages"))
-                    .anyMatch(outage -> outage.path("vm").asText().equals("shop"))
+                    .anyMatch(outage -> outage.path("vm").asString().equals("shop"))
                     .allMatch(outage -> outage.hasNonNull("length"));
         });
         return hosts().json("incident").path("incident");

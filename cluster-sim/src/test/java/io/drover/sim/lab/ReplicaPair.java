@@ -2,8 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
@@ -17,6 +15,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Two emulated Hyper-V hosts with local disks and no witness, which replicate their VMs to each other. As in an installed
@@ -138,9 +138,9 @@ final class ReplicaPair {
             for (String vm : vms) {
                 String host = HypervCluster.hostOf(nodeOf.apply(vm));
                 assertThat(counters.path(vm)).as(vm).hasSize(2).allSatisfy(copy -> {
-                    boolean isPrimary = copy.path("host").asText().equals(host);
-                    assertThat(copy.path("replication").asText()).isEqualTo(isPrimary ? "1/3" : "2/3");
-                    assertThat(copy.path("state").asText()).isEqualTo(isPrimary ? "RUNNING" : "OFF");
+                    boolean isPrimary = copy.path("host").asString().equals(host);
+                    assertThat(copy.path("replication").asString()).isEqualTo(isPrimary ? "1/3" : "2/3");
+                    assertThat(copy.path("state").asString()).isEqualTo(isPrimary ? "RUNNING" : "OFF");
                 });
             }
         });
@@ -193,7 +193,7 @@ final class ReplicaPair {
 
     static JsonNode copyOn(String host, String vm, JsonNode counters) {
         return counters.path(vm).findParents("host").stream()
-                .filter(copy -> copy.path("host").asText().equals(host))
+                .filter(copy -> copy.path("host").asString().equals(host))
                 .findFirst()
                 .orElseThrow();
     }

@@ -39,7 +39,7 @@ interface ReplicationSteps extends ReplicaPairSteps {
                         "a host's page shows its replicas, and offers no failover while it is up",
                         "a test failover passes");
 
-        assertThat(pair().counters().fieldNames()).toIterable().containsExactlyInAnyOrderElementsOf(VMS);
+        assertThat(pair().counters().propertyNames()).containsExactlyInAnyOrderElementsOf(VMS);
         assertThat(cluster().truth().vms()).as("the guests that have run").hasSize(guests + 2);
         assertThat(cluster().vms().findValues("lastTest"))
                 .hasSize(2)

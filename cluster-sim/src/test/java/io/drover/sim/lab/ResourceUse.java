@@ -113,7 +113,7 @@ final class ResourceUse {
     /** A failover copies a configuration up to twice, and each copy leaves two marker files for good. Only more count. */
     private void sampleShare(long failovers) throws IOException {
         List<Path> files = SharedStorage.filesUnder(
-                Path.of(cluster.addresses().path("storage").asText()));
+                Path.of(cluster.addresses().path("storage").asString()));
         add(
                 "share, files",
                 0,

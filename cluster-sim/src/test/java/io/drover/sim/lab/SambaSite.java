@@ -4,9 +4,6 @@ import static io.drover.sim.lab.HypervCluster.NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.hyperv.wsman.Kdc;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -24,6 +21,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Three emulated Hyper-V hosts in a domain: Kerberos, WinRM over HTTPS, cluster TLS, the default lease and a Samba share.

@@ -2,8 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigFile;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The cluster of {@link SecuredClusterIT}, and the servers around it. In its sound state it has no rules and no
@@ -174,7 +174,7 @@ final class SecuredCluster {
     /** Waits until the cluster has all that it needs to restart a VM on another host. */
     void awaitFailoverPossible(String vm) {
         cluster.until(() -> assertThat(cluster.vms())
-                .filteredOn(each -> each.path("name").asText().equals(vm))
+                .filteredOn(each -> each.path("name").asString().equals(vm))
                 .anyMatch(each -> each.at("/failover/possible").asBoolean()));
     }
 
@@ -218,7 +218,7 @@ final class SecuredCluster {
     }
 
     String coordinator() throws IOException {
-        return json("status").path("coordinator").asText();
+        return json("status").path("coordinator").asString();
     }
 
     AgentConfig config(String node) {
@@ -267,8 +267,8 @@ final class SecuredCluster {
 
     void removeIntegrations() throws IOException {
         for (JsonNode each : json("integration list")) {
-            cluster.run("integration remove " + each.path("type").asText() + " "
-                    + each.path("name").asText() + " --yes");
+            cluster.run("integration remove " + each.path("type").asString() + " "
+                    + each.path("name").asString() + " --yes");
         }
     }
 
@@ -280,15 +280,15 @@ final class SecuredCluster {
             cluster.run("failover resume --yes");
         }
         for (JsonNode rule : status.at("/settings/rules")) {
-            cluster.run("rules remove " + rule.path("name").asText() + " --yes");
+            cluster.run("rules remove " + rule.path("name").asString() + " --yes");
         }
         List<JsonNode> absent = status.path("nodes")
                 .valueStream()
-                .filter(node -> !node.path("state").asText().equals("Up"))
+                .filter(node -> !node.path("state").asString().equals("Up"))
                 .toList();
         for (JsonNode node : absent) {
-            if (node.path("state").asText().equals("Paused")) {
-                cluster.run("node resume " + node.path("name").asText() + " --failback none");
+            if (node.path("state").asString().equals("Paused")) {
+                cluster.run("node resume " + node.path("name").asString() + " --failback none");
             }
         }
         if (!absent.isEmpty()) {
@@ -300,18 +300,18 @@ final class SecuredCluster {
     }
 
     private void restore(JsonNode vm) throws IOException {
-        String name = vm.path("name").asText();
+        String name = vm.path("name").asString();
         JsonNode spec = vm.path("spec");
         if (!spec.path("possibleOwners").isEmpty()
                 || !spec.path("liveMigratable").asBoolean()
                 || spec.path("prepareReplica").asBoolean()) {
             cluster.run("vm set " + name + " possibleOwners= liveMigratable= prepareReplica= --yes");
         }
-        if (vm.path("state").asText().equals("Off")) {
+        if (vm.path("state").asString().equals("Off")) {
             cluster.run("vm start " + name + " --wait");
         }
-        if (!vm.path("state").asText().equals("Running")
-                || !vm.path("node").asText().equals("node1")) {
+        if (!vm.path("state").asString().equals("Running")
+                || !vm.path("node").asString().equals("node1")) {
             move(name, "node1");
         }
     }

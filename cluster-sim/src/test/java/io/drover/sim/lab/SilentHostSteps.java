@@ -2,7 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.SharedStorage;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** Agents, hosts and the share stop answering. */
 interface SilentHostSteps {
@@ -97,7 +97,7 @@ interface SilentHostSteps {
         return new ObjectMapper()
                 .readTree(cluster().tryRun("status -o json").out())
                 .required("coordinator")
-                .asText();
+                .asString();
     }
 
     private long traffic() throws IOException, InterruptedException {
@@ -109,7 +109,7 @@ interface SilentHostSteps {
 
     private List<Path> memoryFiles() throws IOException {
         return SharedStorage.filesUnder(
-                        Path.of(cluster().addresses().path("storage").asText()))
+                        Path.of(cluster().addresses().path("storage").asString()))
                 .stream()
                 .filter(file -> file.toFile().length() == LARGE_MEMORY)
                 .toList();

@@ -2,7 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares the requests of {@code drover host smoke-test} with those of a real agent. */
 interface SmokeTestSteps extends ReplicaPairSteps {
@@ -26,10 +26,10 @@ interface SmokeTestSteps extends ReplicaPairSteps {
         ObjectMapper json = new ObjectMapper();
         for (String line : Files.readAllLines(folder.resolve("records.jsonl"))) {
             ofSmokeTest.addAll(QueryRecorder.classesIn(
-                    json.readTree(line).at("/request/xml").asText()));
+                    json.readTree(line).at("/request/xml").asString()));
         }
 
-        URI host = URI.create(cluster().addresses().at("/hosts/hv1").asText()).resolve("/wsman");
+        URI host = URI.create(cluster().addresses().at("/hosts/hv1").asString()).resolve("/wsman");
         QueryRecorder proxy = clusters().closeLater(new QueryRecorder(host));
         ProcessHandle agent = cluster().agent("node1");
         cluster().killAgent("node1");

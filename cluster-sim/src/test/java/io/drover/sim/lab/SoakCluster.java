@@ -2,8 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.hyperv.wsman.Kdc;
 import io.drover.platform.supervision.Supervisor;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -19,6 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Three emulated Hyper-V hosts as the manual sets them up: a Samba share, Kerberos, TLS, fencing devices, the shipped
@@ -103,18 +103,18 @@ record SoakCluster(HypervCluster cluster, Kdc kdc, Map<String, SwitchedHost> hos
         until(() -> assertThat(cluster.status()).contains("3 of 3 answer"));
         until(() -> {
             for (JsonNode node : status().path("nodes")) {
-                if (node.path("state").asText().equals("Quarantined")) {
+                if (node.path("state").asString().equals("Quarantined")) {
                     cluster.succeeds(
-                            "node", "clear-quarantine", node.path("name").asText(), "--yes");
+                            "node", "clear-quarantine", node.path("name").asString(), "--yes");
                 }
-                assertThat(node.path("state").asText()).isEqualTo("Up");
-                assertWatchdogHasLoaded(node.path("name").asText());
+                assertThat(node.path("state").asString()).isEqualTo("Up");
+                assertWatchdogHasLoaded(node.path("name").asString());
             }
             assertThat(cluster.report("states"))
                     .as("registrations")
                     .hasSameSizeAs(VMS)
                     .allMatch(line -> line.contains(" RUNNING "));
-            assertThat(cluster.vms()).allMatch(vm -> vm.path("state").asText().equals("Running"));
+            assertThat(cluster.vms()).allMatch(vm -> vm.path("state").asString().equals("Running"));
             cluster.succeeds("status");
             cluster.succeeds("validate");
         });

@@ -126,7 +126,7 @@ class SoakLabTest {
             soak.awaitHealthy();
         }
         List<String> onHost = soak.runningOn(node);
-        String coordinator = soak.status().path("coordinator").asText();
+        String coordinator = soak.status().path("coordinator").asString();
         step.perform(soak, node, vm);
         soak.awaitHealthy();
 

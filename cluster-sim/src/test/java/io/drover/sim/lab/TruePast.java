@@ -2,8 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.Tick;
@@ -17,6 +15,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares what {@code uptime} and {@code incident} tell with what the guests have written to their disks. */
 final class TruePast {
@@ -50,7 +50,7 @@ final class TruePast {
         past.json("status")
                 .path("vms")
                 .forEach(vm -> ids.put(
-                        vm.path("name").asText(), vm.at("/spec/hypervisorId").asText()));
+                        vm.path("name").asString(), vm.at("/spec/hypervisorId").asString()));
         assertThat(past.outages())
                 .filteredOn(outage -> outage.length.compareTo(PAUSE.multipliedBy(2)) > 0 || !outage.isPlanned)
                 .filteredOn(outage -> ranThroughout(
@@ -99,7 +99,7 @@ final class TruePast {
         List<Told> outages = outages();
         for (JsonNode listed :
                 json("incident --list").path("past").valueStream().limit(5).toList()) {
-            assertThat(outagesOf(listed.path("id").asText()))
+            assertThat(outagesOf(listed.path("id").asString()))
                     .filteredOn(told -> told.length.compareTo(POLLS) > 0)
                     .as("outages of " + listed + " among " + outages)
                     .allMatch(told -> outages.stream()
@@ -116,7 +116,7 @@ final class TruePast {
                 .valueStream()
                 .flatMap(vm -> vm.path("outages")
                         .valueStream()
-                        .map(outage -> told(vm.path("vm").asText(), outage)))
+                        .map(outage -> told(vm.path("vm").asString(), outage)))
                 .toList();
     }
 
@@ -126,17 +126,17 @@ final class TruePast {
                 .at("/incident/outages")
                 .valueStream()
                 .filter(outage -> outage.hasNonNull("length"))
-                .map(outage -> told(outage.path("vm").asText(), outage))
+                .map(outage -> told(outage.path("vm").asString(), outage))
                 .toList();
     }
 
     private static Told told(String vm, JsonNode outage) {
         return new Told(
                 vm,
-                Instant.parse(outage.path("since").asText()),
+                Instant.parse(outage.path("since").asString()),
                 Duration.ofMillis(Math.round(1000 * outage.path("length").asDouble())),
                 outage.path("planned").asBoolean(),
-                outage.path("cause").asText());
+                outage.path("cause").asString());
     }
 
     private JsonNode json(String command) throws IOException {

@@ -3,7 +3,6 @@ package io.drover.sim.lab;
 import static io.drover.sim.lab.ReplicaPair.idOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.model.VmId;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** VMs are seen, added and followed whatever Hyper-V calls them. These VMs are on the share. */
 interface VmNameSteps extends ReplicaPairSteps {
@@ -94,7 +94,7 @@ interface VmNameSteps extends ReplicaPairSteps {
         return pair().json("node show " + node)
                 .findPath("otherVms")
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .toList();
     }
 }

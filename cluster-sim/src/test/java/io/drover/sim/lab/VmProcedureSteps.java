@@ -120,7 +120,7 @@ interface VmProcedureSteps extends OnJoinedHosts {
     /** Returns the folder of each of a VM's registrations. */
     private List<String> foldersOf(String vm) throws IOException, InterruptedException {
         return cluster().registrations(vm).values().stream()
-                .map(each -> each.path("Path").asText())
+                .map(each -> each.path("Path").asString())
                 .toList();
     }
 

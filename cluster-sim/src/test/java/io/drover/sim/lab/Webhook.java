@@ -1,7 +1,5 @@
 package io.drover.sim.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,6 +7,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A webhook on loopback that keeps the notifications of a cluster. Thread-safe. */
 final class Webhook implements AutoCloseable {
@@ -43,8 +43,8 @@ final class Webhook implements AutoCloseable {
 
     private static Stream<String> keys(String sign, JsonNode problems) {
         return problems.valueStream()
-                .map(problem -> sign + problem.path("kind").asText() + "/"
-                        + problem.path("subject").asText());
+                .map(problem -> sign + problem.path("kind").asString() + "/"
+                        + problem.path("subject").asString());
     }
 
     void clear() {

@@ -98,11 +98,11 @@ class WindowsDayLabTest {
         cluster.until(() -> {
             assertThat(rolesOn(node)).isEmpty();
             assertThat(cluster.vms()).isNotEmpty().allSatisfy(vm -> {
-                assertThat(vm.path("state").asText())
-                        .as(vm.path("name").asText())
+                assertThat(vm.path("state").asString())
+                        .as(vm.path("name").asString())
                         .isEqualTo("Running");
-                assertThat(vm.path("node").asText())
-                        .as(vm.path("name").asText())
+                assertThat(vm.path("node").asString())
+                        .as(vm.path("name").asString())
                         .isNotEqualTo(node);
             });
         });

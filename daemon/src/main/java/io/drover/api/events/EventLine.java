@@ -1,10 +1,5 @@
 package io.drover.api.events;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -15,15 +10,20 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.event.Topic;
 import io.drover.model.problem.LegacyMessages;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Encodes an event as one line of JSON. Keys added by newer versions are ignored, and so are malformed lines, such as a
@@ -38,37 +38,35 @@ final class EventLine {
     static String write(Event event) {
         StringWriter line = new StringWriter();
         Reason reason = event.reason();
-        try (JsonGenerator json = JSON.createGenerator(line)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), line)) {
             json.writeStartObject();
-            json.writeNumberField("sequence", event.sequence());
-            json.writeStringField("at", event.at().toString());
-            json.writeStringField("origin", event.origin().value());
-            json.writeStringField("severity", reason.severity().name());
-            json.writeStringField("topic", reason.topic().name());
-            json.writeStringField("kind", reason.kind().label());
-            json.writeStringField("subject", reason.subject());
-            json.writeStringField("text", reason.text());
+            json.writeNumberProperty("sequence", event.sequence());
+            json.writeStringProperty("at", event.at().toString());
+            json.writeStringProperty("origin", event.origin().value());
+            json.writeStringProperty("severity", reason.severity().name());
+            json.writeStringProperty("topic", reason.topic().name());
+            json.writeStringProperty("kind", reason.kind().label());
+            json.writeStringProperty("subject", reason.subject());
+            json.writeStringProperty("text", reason.text());
             if (reason.operation().isPresent()) {
-                json.writeStringField("operation", reason.operation().get().value());
+                json.writeStringProperty("operation", reason.operation().get().value());
             }
             if (reason.actor().isPresent()) {
-                json.writeStringField("actor", reason.actor().get());
+                json.writeStringProperty("actor", reason.actor().get());
             }
             if (reason.host().isPresent()) {
-                json.writeStringField("host", reason.host().get().value());
+                json.writeStringProperty("host", reason.host().get().value());
             }
             if (reason.silence().isPresent()) {
-                json.writeStringField("silence", reason.silence().get().toString());
+                json.writeStringProperty("silence", reason.silence().get().toString());
             }
             if (reason.grounds().isPresent()) {
-                json.writeStringField("grounds", reason.grounds().get().label());
+                json.writeStringProperty("grounds", reason.grounds().get().label());
             }
             if (event.incident().isPresent()) {
-                json.writeStringField("incident", event.incident().get());
+                json.writeStringProperty("incident", event.incident().get());
             }
             json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing an event to memory", e);
         }
         return line.toString();
     }
@@ -83,11 +81,9 @@ final class EventLine {
                     Long.parseLong(required(fields, "sequence")),
                     reason(fields),
                     Optional.ofNullable(fields.get("incident"))));
-        } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
+        } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
             // Any malformed line is skipped.
             return Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException("reading an event from memory", e);
         }
     }
 
@@ -113,16 +109,16 @@ final class EventLine {
                 Optional.ofNullable(fields.get("grounds")).flatMap(label -> Labelled.find(Grounds.class, label)));
     }
 
-    private static Map<String, String> fields(String line) throws IOException {
+    private static Map<String, String> fields(String line) {
         Map<String, String> fields = new HashMap<>();
-        try (JsonParser json = JSON.createParser(line)) {
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), line)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 throw new IllegalArgumentException("not an object");
             }
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 if (json.nextToken().isScalarValue()) {
-                    fields.put(name, json.getText());
+                    fields.put(name, json.getString());
                 } else {
                     json.skipChildren();
                 }

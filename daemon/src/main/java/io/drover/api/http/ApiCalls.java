@@ -1,6 +1,5 @@
 package io.drover.api.http;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -28,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Passes HTTP calls on to this agent's gRPC service, so that both give the same answers. Blocks; thread-safe. */
 final class ApiCalls {

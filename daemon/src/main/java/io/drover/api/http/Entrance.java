@@ -1,8 +1,5 @@
 package io.drover.api.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import io.drover.api.ProblemTrailer;
 import io.drover.api.access.CallRate;
@@ -19,6 +16,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** All that a closed page offers to somebody without credentials: how to get in, and the logins. Thread-safe. */
 final class Entrance {
@@ -83,13 +83,13 @@ final class Entrance {
         JsonNode form;
         try {
             form = new ObjectMapper().readTree(exchange.getRequestBody().readNBytes(REQUEST_BYTES_MAX));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return ApiCalls.refusal(400, ProblemKind.PROBLEM_KIND_USAGE, "it is not JSON of at most 4 KiB");
         }
-        String user = form.path("user").asText().strip();
+        String user = form.path("user").asString("").strip();
         // A link needs no directory, so it gets in however many people wait for one.
         if (form.has("link")) {
-            return admit(exchange, () -> logins.byLink(form.path("link").asText(), address));
+            return admit(exchange, () -> logins.byLink(form.path("link").asString(""), address));
         } else if (!attempts.tryAcquire()) {
             return ApiCalls.refusal(503, ProblemKind.PROBLEM_KIND_UNREACHABLE, "busy with other logins; try again");
         }
@@ -98,7 +98,7 @@ final class Entrance {
                     ? tooMany()
                     : admit(
                             exchange,
-                            () -> logins.byPassword(user, form.path("password").asText(), address));
+                            () -> logins.byPassword(user, form.path("password").asString(""), address));
         } finally {
             attempts.release();
         }

@@ -1,8 +1,5 @@
 package io.drover.api.http;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.Grade;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Cause;
@@ -28,6 +25,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Sums a status up for the top of the page: how many VMs are protected, and each cause of trouble once. Pure. */
 final class Headline {

@@ -1,10 +1,11 @@
 package io.drover.api.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Sets;
+import java.util.LinkedHashSet;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Says how one tree becomes another, for {@code live.js}. Pure. */
 final class JsonChanges {
@@ -37,6 +38,6 @@ final class JsonChanges {
     }
 
     private static Set<String> namesOf(JsonNode object) {
-        return Sets.newLinkedHashSet(object::fieldNames);
+        return new LinkedHashSet<>(object.propertyNames());
     }
 }

@@ -1,6 +1,5 @@
 package io.drover.api.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.drover.platform.polling.MonotonicClock;
@@ -17,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Streams the status to open pages. They share one copy, so that more viewers cost the coordinator nothing. Thread-safe. */
 final class LiveStatus {

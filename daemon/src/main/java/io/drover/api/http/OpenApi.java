@@ -1,12 +1,12 @@
 package io.drover.api.http;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.platform.json.JsonSchemas;
 import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.Problem;
 import io.drover.tls.AccessRole;
 import java.util.List;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Generates the OpenAPI document from the gRPC service, so that the two cannot differ. */
 final class OpenApi {

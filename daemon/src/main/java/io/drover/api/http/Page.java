@@ -1,6 +1,5 @@
 package io.drover.api.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
 import io.drover.platform.json.ProtoJson;
 import java.io.FilterOutputStream;
@@ -10,6 +9,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
+import tools.jackson.databind.JsonNode;
 
 /** An HTTP response: a body, or a stream of server-sent events. */
 final class Page {

@@ -1,8 +1,5 @@
 package io.drover.api.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ProtocolMessageEnum;
 import io.drover.model.text.NameOrder;
 import io.drover.platform.json.ProtoJson;
@@ -32,6 +29,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Cuts a status down to what one view of the page shows, so that the browser's work does not grow with the cluster. Pure.

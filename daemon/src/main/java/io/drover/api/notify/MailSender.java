@@ -1,8 +1,5 @@
 package io.drover.api.notify;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.drover.config.NotificationConfig.Email;
 import io.drover.config.NotificationConfig.Encryption;
 import io.drover.config.NotificationConfig.OAuth;
@@ -29,6 +26,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Sends notifications as plain text by SMTP. */
 record MailSender(Email email, ServerTrust trust, WebClient client, Secrets secrets) implements NotificationSender {
@@ -100,11 +100,11 @@ record MailSender(Email email, ServerTrust trust, WebClient client, Secrets secr
             JsonNode answer = new JsonMapper().readTree(response.body());
             if (!answer.hasNonNull("access_token")) {
                 String why = answer.path("error_description")
-                        .asText(answer.path("error").asText());
+                        .asString(answer.path("error").asString(""));
                 throw new IOException(refusal + " (" + RemoteText.of(why.replace(secret, "(secret)")) + ")");
             }
-            return answer.path("access_token").asText();
-        } catch (JsonProcessingException e) {
+            return answer.path("access_token").asString("");
+        } catch (JacksonException e) {
             // Its message quotes the answer.
             throw new IOException(refusal + ", and the answer is not JSON");
         }

@@ -1,8 +1,5 @@
 package io.drover.api.notify;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.model.problem.Fault;
 import io.drover.platform.json.ProtoJson;
@@ -12,6 +9,9 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Posts notifications as JSON. Teams shows its card, and other chat services its field {@code text}. */
 record WebhookSender(Webhook webhook, WebClient client, Secrets secrets) implements NotificationSender {

@@ -1,6 +1,5 @@
 package io.drover.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RequiredPath;
 import io.drover.cli.output.Quantities;
@@ -20,6 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code drover backup}. */
 @Command(

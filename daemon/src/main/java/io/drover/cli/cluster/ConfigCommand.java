@@ -1,6 +1,5 @@
 package io.drover.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RequiredPath;
@@ -24,6 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code drover config}. */
 @Command(

@@ -1,7 +1,5 @@
 package io.drover.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.command.RequiredPath;
 import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
@@ -36,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code drover restore}. It makes ordinary requests, so the coordinator decides who owns each VM. */
 @Command(

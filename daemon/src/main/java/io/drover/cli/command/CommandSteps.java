@@ -1,12 +1,12 @@
 package io.drover.cli.command;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The steps of a command that makes several changes in turn. It plans them first, so that they can be previewed. */
 public final class CommandSteps {

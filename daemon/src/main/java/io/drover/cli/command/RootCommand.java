@@ -1,7 +1,5 @@
 package io.drover.cli.command;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.cli.output.Format;
 import io.drover.cli.output.Printer;
 import io.drover.client.AgentList;
@@ -21,6 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The global options and the state that all commands share. */
 @Command(

@@ -1,6 +1,5 @@
 package io.drover.cli.host;
 
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Printer;
@@ -29,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.NullNode;
 
 /** {@code drover host test-failover}. */
 @Command(

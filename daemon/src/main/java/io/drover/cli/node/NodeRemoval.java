@@ -1,6 +1,5 @@
 package io.drover.cli.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.CommandSteps;
 import io.drover.cli.command.OperationProgress;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Carries out the cluster's plan to evict a node, by ordinary requests. An interrupted command may be repeated. Planning

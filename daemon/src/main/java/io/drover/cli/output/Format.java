@@ -1,12 +1,10 @@
 package io.drover.cli.output;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** A command's output format. */
 public enum Format {
@@ -32,14 +30,10 @@ public enum Format {
         }
     }
 
-    /**
-     * Renders a tree of maps and lists in this format, indented.
-     *
-     * @throws JsonProcessingException if a value cannot be serialized
-     */
-    public String text(Object tree) throws JsonProcessingException {
+    /** Renders a tree of maps and lists in this format, indented. */
+    public String text(Object tree) {
         ObjectMapper mapper = this == YAML ? new YAMLMapper() : new ObjectMapper();
-        return mapper.enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(tree);
+        return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(tree);
     }
 
     @Override

@@ -1,8 +1,5 @@
 package io.drover.cli.output;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.inspection.EstateFinding;
 import io.drover.model.inspection.EstateReport;
 import io.drover.model.inspection.EstateVerdict;
@@ -22,6 +19,9 @@ import io.drover.proto.v1.InspectionFinding;
 import io.drover.proto.v1.InspectionVerdict;
 import io.drover.proto.v1.WindowsRuling;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The report of {@code drover inspect} for programs, as docs/reference/json.md describes it. */
 public final class InspectionJson {

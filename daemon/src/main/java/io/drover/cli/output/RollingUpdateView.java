@@ -1,7 +1,5 @@
 package io.drover.cli.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.text.Printable;
 import io.drover.model.update.RollingUpdate;
@@ -22,6 +20,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Shows the current or last rolling update, the next window, and each host's last update. */
 public record RollingUpdateView(GetConfigResponse config, Instant now, ZoneId zone) {

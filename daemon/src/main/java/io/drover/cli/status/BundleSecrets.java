@@ -1,9 +1,5 @@
 package io.drover.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.drover.config.FencingConfig;
 import io.drover.model.text.KnownSecrets;
 import io.drover.platform.files.SecretText;
@@ -23,6 +19,10 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Keeps secrets out of a support bundle. It learns them from the agent's configuration, since a probe or a fence agent
@@ -76,30 +76,30 @@ final class BundleSecrets {
     }
 
     private JsonNode withoutSecret(JsonNode value, Path file) {
-        remember(value.asText());
-        learnWords(value.asText(), file);
+        remember(value.asString(""));
+        learnWords(value.asString(""), file);
         value.forEach(part -> withoutSecret(part, file));
-        return TextNode.valueOf(LEFT_OUT);
+        return StringNode.valueOf(LEFT_OUT);
     }
 
     /** A bundle leaves the site, so it hides more of the arguments than the status does. */
     private JsonNode withoutCommand(JsonNode value, Path file) {
         List<String> command = new ArrayList<>();
-        value.forEach(word -> command.add(word.asText()));
+        value.forEach(word -> command.add(word.asString("")));
         KnownSecrets.inCommand(command).forEach(this::remember);
         command.stream()
                 .skip(1)
                 .filter(argument -> existing(argument, file).isEmpty())
                 .forEach(argument -> learnWords(argument, file));
-        return TextNode.valueOf(LEFT_OUT);
+        return StringNode.valueOf(LEFT_OUT);
     }
 
     private JsonNode withoutSecretOptions(JsonNode options) {
         for (Map.Entry<String, JsonNode> option : options.properties()) {
             if (FencingConfig.FenceAgent.isSecret(
-                    option.getKey(), option.getValue().asText())) {
-                remember(option.getValue().asText());
-                option.setValue(TextNode.valueOf(LEFT_OUT));
+                    option.getKey(), option.getValue().asString(""))) {
+                remember(option.getValue().asString(""));
+                option.setValue(StringNode.valueOf(LEFT_OUT));
             }
         }
         return options;
@@ -122,7 +122,7 @@ final class BundleSecrets {
 
     /** What names no file may be the secret itself. */
     private JsonNode withoutMisplacedSecret(JsonNode name, Path file) {
-        Optional<Path> found = existing(name.asText(), file);
+        Optional<Path> found = existing(name.asString(""), file);
         if (found.isEmpty()) {
             return withoutSecret(name, file);
         }
@@ -173,6 +173,6 @@ final class BundleSecrets {
                 list.set(i, withTexts(list.get(i), change));
             }
         }
-        return tree.isTextual() ? TextNode.valueOf(change.apply(tree.asText())) : tree;
+        return tree.isString() ? StringNode.valueOf(change.apply(tree.asString(""))) : tree;
     }
 }

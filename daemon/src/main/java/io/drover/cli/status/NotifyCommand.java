@@ -1,7 +1,5 @@
 package io.drover.cli.status;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RequiredPath;
@@ -14,6 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code drover notify}. */
 @Command(

@@ -1,8 +1,5 @@
 package io.drover.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Message;
 import io.drover.cli.command.AgentFile;
 import io.drover.config.ConfigFile;
@@ -27,6 +24,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Collects the files of a support bundle in memory. Used by one thread. */
 public final class SupportBundle {
@@ -90,7 +90,7 @@ public final class SupportBundle {
                     .arrayNode()
                     .addAll(list.items().stream().map(SupportBundle::treeOf).toList());
         }
-        return JsonNodeFactory.instance.textNode(((YamlNode.Scalar) node).text());
+        return JsonNodeFactory.instance.stringNode(((YamlNode.Scalar) node).text());
     }
 
     private void addLogs(Path folder) {

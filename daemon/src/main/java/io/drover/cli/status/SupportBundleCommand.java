@@ -1,6 +1,5 @@
 package io.drover.cli.status;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.PeriodOptions;
@@ -22,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code drover support-bundle}. */
 @Command(

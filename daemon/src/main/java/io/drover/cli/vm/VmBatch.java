@@ -1,7 +1,5 @@
 package io.drover.cli.vm;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.StateLabels;
@@ -35,6 +33,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Adds several VMs. One refusal does not hold up the others, so it can be repeated. */
 final class VmBatch {

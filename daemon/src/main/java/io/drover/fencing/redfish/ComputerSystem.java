@@ -1,6 +1,5 @@
 package io.drover.fencing.redfish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.config.FencingConfig.Identity;
 import io.drover.fencing.PowerReading;
 import io.drover.model.node.PowerState;
@@ -10,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** A Redfish ComputerSystem resource: one node as its controller sees it. */
 record ComputerSystem(String path, JsonNode resource) {
@@ -38,7 +38,7 @@ record ComputerSystem(String path, JsonNode resource) {
 
     /** Returns the power state the controller reports, or unknown if the system is absent. */
     PowerReading power() {
-        if (resource.at("/Status/State").asText("").equals("Absent")) {
+        if (resource.at("/Status/State").asString("").equals("Absent")) {
             return new PowerReading(
                     PowerState.UNKNOWN, path + " says Status.State 'Absent' (expected: a system that is there)");
         }
@@ -55,13 +55,13 @@ record ComputerSystem(String path, JsonNode resource) {
 
     /** Returns the reset action's target, or empty if the controller offers none. */
     Optional<String> resetTarget() {
-        String target = reset().path("target").asText("");
+        String target = reset().path("target").asString("");
         return target.isEmpty() ? Optional.empty() : Optional.of(target);
     }
 
     /** Returns the link to the action's description, unless the description is inline. */
     Optional<String> resetInfo() {
-        String info = reset().path("@Redfish.ActionInfo").asText("");
+        String info = reset().path("@Redfish.ActionInfo").asString("");
         return reset().has(ALLOWED) || info.isEmpty() ? Optional.empty() : Optional.of(info);
     }
 
@@ -73,7 +73,7 @@ record ComputerSystem(String path, JsonNode resource) {
     /** Returns the reset types listed in the action's description. */
     static Set<String> resetTypes(JsonNode actionInfo) {
         for (JsonNode parameter : actionInfo.path("Parameters")) {
-            if (parameter.path("Name").asText("").equals("ResetType")) {
+            if (parameter.path("Name").asString("").equals("ResetType")) {
                 return texts(parameter.path("AllowableValues"));
             }
         }
@@ -85,12 +85,12 @@ record ComputerSystem(String path, JsonNode resource) {
     }
 
     private String text(String key) {
-        return RemoteText.of(resource.path(key).asText(""));
+        return RemoteText.of(resource.path(key).asString(""));
     }
 
     private static Set<String> texts(JsonNode list) {
         Set<String> texts = new HashSet<>();
-        list.forEach(each -> texts.add(each.asText()));
+        list.forEach(each -> texts.add(each.asString("")));
         return texts;
     }
 }

@@ -1,7 +1,5 @@
 package io.drover.fencing.redfish;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.redfish.ServiceConnection.Answer;
 import io.drover.model.node.HealthLevel;
@@ -14,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Walks from a system to its parts, and collects those that are not well. A roll-up cannot be trusted to show them, and
@@ -69,7 +69,7 @@ final class HealthWalk {
 
     private HealthWalk(Session session, JsonNode root) {
         this.session = session;
-        this.expands = root.at("/ProtocolFeaturesSupported/ExpandQuery/NoLinks").asBoolean();
+        this.expands = root.at("/ProtocolFeaturesSupported/ExpandQuery/NoLinks").asBoolean(false);
     }
 
     static List<HostFinding> of(Session session, ComputerSystem system, JsonNode root) {
@@ -96,7 +96,7 @@ final class HealthWalk {
     private void partsOf(JsonNode whole, Kind own, HealthLevel worst) {
         whole.path("Members").forEach(member -> visit(resolved(member, false), own, worst));
         if (whole.hasNonNull("Members@odata.nextLink")) {
-            partsOf(fetch(whole.path("Members@odata.nextLink").asText(), false), own, worst);
+            partsOf(fetch(whole.path("Members@odata.nextLink").asString(""), false), own, worst);
         }
         for (Kind kind : KINDS) {
             JsonNode found = whole.path(kind.key);
@@ -115,11 +115,11 @@ final class HealthWalk {
     private static boolean isOneDrive(JsonNode storage) {
         return storage.path("Drives").size() == 1
                 && storage.path("Drives").isArray()
-                && storage.path("Name").asText().startsWith("NVMe");
+                && storage.path("Name").asString("").startsWith("NVMe");
     }
 
     private void visit(JsonNode part, Kind kind, HealthLevel worst) {
-        if (!part.at("/Status/State").asText().equals("Absent")) {
+        if (!part.at("/Status/State").asString("").equals("Absent")) {
             // What holds other parts only repeats what they say.
             boolean isWhole = part.has("Members") || KINDS.stream().anyMatch(each -> part.has(each.key));
             int before = findings.size();
@@ -132,7 +132,7 @@ final class HealthWalk {
 
     /** Returns the resource that a link leads to; a part that is given in full stays as it is. */
     private JsonNode resolved(JsonNode link, boolean isList) {
-        String path = link.path("@odata.id").asText();
+        String path = link.path("@odata.id").asString("");
         return link.size() > 1 || path.isEmpty() || path.contains("#") ? link : fetch(path, isList);
     }
 
@@ -172,13 +172,13 @@ final class HealthWalk {
     private void note(JsonNode part, Kind kind, HealthLevel worst, String... keys) {
         String label = label(part, kind);
         for (String key : keys) {
-            String health = part.path("Status").path(key).asText();
+            String health = part.path("Status").path(key).asString("");
             if (health.equals("Critical") || health.equals("Warning")) {
                 HealthLevel level = health.equals("Critical") ? worst : HealthLevel.WARNING;
                 findings.merge(label, new HostFinding(level, label + " says " + health), HealthWalk::worse);
             }
         }
-        if (part.path("FailurePredicted").asBoolean()) {
+        if (part.path("FailurePredicted").asBoolean(false)) {
             findings.putIfAbsent(label, new HostFinding(HealthLevel.WARNING, label + " predicts its failure"));
         }
     }
@@ -188,9 +188,9 @@ final class HealthWalk {
     }
 
     private static String label(JsonNode part, Kind kind) {
-        String given = RemoteText.of(part.path("Name").asText("")).strip();
+        String given = RemoteText.of(part.path("Name").asString("")).strip();
         String name = given.chars().anyMatch(Character::isLetter) ? given : kind.noun;
-        String id = RemoteText.of(part.path("Id").asText(part.path("MemberId").asText(given)));
+        String id = RemoteText.of(part.path("Id").asString(part.path("MemberId").asString(given)));
         return name.contains(id) ? name : name + " " + id;
     }
 }

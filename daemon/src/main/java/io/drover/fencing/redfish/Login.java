@@ -1,7 +1,5 @@
 package io.drover.fencing.redfish;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.Secret;
 import io.drover.fencing.redfish.ServiceConnection.Answer;
@@ -20,6 +18,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * A login at a Redfish service. It is kept, because logging in is slow and fills the controller's log. Controllers allow
@@ -84,7 +84,7 @@ final class Login {
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND
                 || answer.status() == HttpURLConnection.HTTP_BAD_METHOD) {
             // Before Redfish 1.6, a service could choose the path.
-            sessions = connection.root(deadline).at("/Links/Sessions/@odata.id").asText(SESSIONS);
+            sessions = connection.root(deadline).at("/Links/Sessions/@odata.id").asString(SESSIONS);
             answer = connection.send("POST", sessions, null, login, deadline);
         }
         String what = "login of " + user + ": " + password.hideIn(answer.words());
@@ -104,7 +104,7 @@ final class Login {
     private static Optional<String> location(Answer answer) {
         return answer.headers()
                 .firstValue("Location")
-                .or(() -> Optional.of(answer.body().path("@odata.id").asText("")))
+                .or(() -> Optional.of(answer.body().path("@odata.id").asString("")))
                 .flatMap(text -> {
                     try {
                         return Optional.ofNullable(new URI(text).getRawPath());

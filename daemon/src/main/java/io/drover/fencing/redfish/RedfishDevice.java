@@ -1,7 +1,5 @@
 package io.drover.fencing.redfish;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.config.FencingConfig;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
@@ -23,6 +21,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Controls a node's power through a Redfish service. The login and the path of the node's system are kept. Each
@@ -192,11 +192,11 @@ public final class RedfishDevice implements FencingDevice {
             JsonNode collection = session.get(page);
             collection
                     .path("Members")
-                    .forEach(member -> paths.add(member.path("@odata.id").asText("")));
+                    .forEach(member -> paths.add(member.path("@odata.id").asString("")));
             if (paths.size() > SYSTEMS_MAX) {
                 break;
             }
-            page = collection.path("Members@odata.nextLink").asText("");
+            page = collection.path("Members@odata.nextLink").asString("");
         }
         if (paths.size() > SYSTEMS_MAX || !page.isEmpty()) {
             throw new FencingException("the service has more than " + SYSTEMS_MAX + " systems or " + PAGES_MAX

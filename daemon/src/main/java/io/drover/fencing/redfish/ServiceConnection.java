@@ -1,17 +1,10 @@
 package io.drover.fencing.redfish;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.drover.config.FencingConfig.Trust;
 import io.drover.fencing.FencingException;
 import io.drover.platform.polling.Deadline;
 import io.drover.platform.remote.BoundedBody;
 import io.drover.platform.remote.RemoteText;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -30,6 +23,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * An HTTPS client for one Redfish service, with no proxy, a response size limit and a deadline. It identifies the
@@ -87,8 +86,8 @@ final class ServiceConnection {
 
         /** Returns the status code and the service's error message. */
         String words() {
-            String message = body.at("/error/@Message.ExtendedInfo/0/Message").asText("");
-            String text = message.isEmpty() ? body.at("/error/message").asText("") : message;
+            String message = body.at("/error/@Message.ExtendedInfo/0/Message").asString("");
+            String text = message.isEmpty() ? body.at("/error/message").asString("") : message;
             return "HTTP " + status + (text.isEmpty() ? "" : " (" + RemoteText.of(text) + ")");
         }
     }
@@ -200,7 +199,7 @@ final class ServiceConnection {
         }
         try {
             return Optional.ofNullable(JSON.readTree(response.body())).orElseGet(MissingNode::getInstance);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             if (response.statusCode() >= 400) {
                 // The web server in front of the service words its errors in HTML.
                 return MissingNode.getInstance();
@@ -208,8 +207,6 @@ final class ServiceConnection {
             // The exception's message quotes the response, which could contain anything.
             throw new FencingException(
                     what + ": HTTP " + response.statusCode() + ", and the answer is not JSON (expected: Redfish)");
-        } catch (IOException e) {
-            throw new FencingException(what + ": " + e, e);
         }
     }
 

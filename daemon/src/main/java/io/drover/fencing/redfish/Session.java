@@ -1,12 +1,12 @@
 package io.drover.fencing.redfish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.Secret;
 import io.drover.fencing.redfish.ServiceConnection.Answer;
 import io.drover.platform.polling.Deadline;
 import java.net.HttpURLConnection;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The requests of one reading, order or health check, which share a login and a deadline. Used by one thread. */
 record Session(ServiceConnection connection, Login login, Secret password, Deadline deadline) {

@@ -5,7 +5,7 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.IntConsumer;
-import org.yaml.snakeyaml.reader.UnicodeReader;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /**
  * Streams the text after a backup's first line as it was written: without carriage
@@ -31,7 +31,7 @@ final class BackupBody {
     static int read(Path file, IntConsumer out) throws IOException {
         BackupBody body = new BackupBody(out);
         char[] buffer = new char[BUFFER_SIZE];
-        try (Reader in = new UnicodeReader(Files.newInputStream(file))) {
+        try (Reader in = new YamlUnicodeReader(Files.newInputStream(file))) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 for (int i = 0; i < count; i++) {
                     body.take(buffer[i]);

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
-import org.yaml.snakeyaml.reader.UnicodeReader;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /** A backup as text: a line with the format's version and a checksum, then Protocol Buffers' text format in ASCII. */
 public final class BackupFile {
@@ -147,7 +147,7 @@ public final class BackupFile {
     }
 
     private static String beginning(Path file) throws IOException {
-        try (Reader in = new UnicodeReader(Files.newInputStream(file))) {
+        try (Reader in = new YamlUnicodeReader(Files.newInputStream(file))) {
             CharBuffer text = CharBuffer.allocate(HEADER_LENGTH_MAX);
             in.read(text);
             return text.flip().toString();

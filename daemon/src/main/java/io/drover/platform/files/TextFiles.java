@@ -5,7 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
-import org.yaml.snakeyaml.reader.UnicodeReader;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /** Reads the text that a person has saved: UTF-8, or UTF-16 with a byte order mark. */
 public final class TextFiles {
@@ -39,7 +39,7 @@ public final class TextFiles {
      */
     public static String decode(byte[] bytes) throws IOException {
         try {
-            return CharStreams.toString(new UnicodeReader(new ByteArrayInputStream(bytes)));
+            return CharStreams.toString(new YamlUnicodeReader(new ByteArrayInputStream(bytes)));
         } catch (CharacterCodingException e) {
             throw new EncodingException(e);
         }

@@ -1,10 +1,5 @@
 package io.drover.platform.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -12,12 +7,18 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads messages in the JSON that {@link ProtoJson} writes. Names and words may be in any case, and a map may also be an
@@ -46,26 +47,26 @@ public final class JsonMessages {
      * @throws IllegalArgumentException if the text does not fit the message; it names the field and what is expected
      */
     public static void merge(byte[] json, Message.Builder message, Message... defaults) {
-        try (JsonParser parser = JSON.createParser(json)) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
             if (parser.nextToken() != null) {
                 new JsonMessages(parser, List.of(defaults)).fields(message, "");
             }
             if (parser.nextToken() != null) {
                 throw new IllegalArgumentException("there is more text after the object");
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonIOException e) {
+            throw new IllegalArgumentException("it is not JSON in UTF-8: " + e.getOriginalMessage(), e);
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("it is not JSON: " + e.getOriginalMessage(), e);
-        } catch (IOException e) {
-            throw new IllegalArgumentException("it is not JSON in UTF-8: " + e.getMessage(), e);
         }
     }
 
-    private void fields(Message.Builder message, String path) throws IOException {
+    private void fields(Message.Builder message, String path) {
         require(parser.hasToken(JsonToken.START_OBJECT), path, "an object");
         defaults.stream()
                 .filter(usual -> usual.getDescriptorForType().equals(message.getDescriptorForType()))
                 .forEach(message::mergeFrom);
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
             String inner = path.isEmpty() ? name : path + "." + name;
             List<FieldDescriptor> known = message.getDescriptorForType().getFields();
@@ -80,10 +81,10 @@ public final class JsonMessages {
         }
     }
 
-    private void field(Message.Builder message, FieldDescriptor field, String path) throws IOException {
+    private void field(Message.Builder message, FieldDescriptor field, String path) {
         if (field.isMapField() && parser.hasToken(JsonToken.START_OBJECT)) {
             List<FieldDescriptor> parts = field.getMessageType().getFields();
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                 String key = parser.currentName();
                 parser.nextToken();
                 Message.Builder entry = message.newBuilderForField(field).setField(parts.get(0), key);
@@ -102,7 +103,7 @@ public final class JsonMessages {
         }
     }
 
-    private Object value(Message.Builder owner, FieldDescriptor field, String path) throws IOException {
+    private Object value(Message.Builder owner, FieldDescriptor field, String path) {
         return switch (field.getJavaType()) {
             case INT -> Integer.valueOf((int) whole(path, Integer.MAX_VALUE));
             case LONG -> Long.valueOf(whole(path, Long.MAX_VALUE));
@@ -124,7 +125,7 @@ public final class JsonMessages {
         };
     }
 
-    private Message message(Message.Builder message, String path) throws IOException {
+    private Message message(Message.Builder message, String path) {
         if (message instanceof Duration.Builder duration) {
             BigDecimal seconds = number(path);
             require(seconds.abs().compareTo(BigDecimal.valueOf(Integer.MAX_VALUE)) <= 0, path, "seconds");
@@ -144,7 +145,7 @@ public final class JsonMessages {
         return message.build();
     }
 
-    private EnumValueDescriptor word(EnumDescriptor type, String path) throws IOException {
+    private EnumValueDescriptor word(EnumDescriptor type, String path) {
         String text = text(path);
         for (EnumValueDescriptor value : type.getValues()) {
             if (ProtoWords.of(value).equalsIgnoreCase(text)) {
@@ -154,7 +155,7 @@ public final class JsonMessages {
         throw wrong(path, "one of " + ProtoWords.all(type));
     }
 
-    private long whole(String path, long most) throws IOException {
+    private long whole(String path, long most) {
         BigDecimal number = number(path);
         boolean isWhole = number.stripTrailingZeros().scale() <= 0;
         require(
@@ -164,7 +165,7 @@ public final class JsonMessages {
         return number.longValue();
     }
 
-    private BigDecimal number(String path) throws IOException {
+    private BigDecimal number(String path) {
         require(
                 parser.currentToken().isNumeric()
                         && Math.abs(parser.getDecimalValue().scale()) <= DIGITS_MAX,
@@ -173,19 +174,19 @@ public final class JsonMessages {
         return parser.getDecimalValue();
     }
 
-    private String text(String path) throws IOException {
+    private String text(String path) {
         require(parser.hasToken(JsonToken.VALUE_STRING), path, "a string");
-        return parser.getText();
+        return parser.getString();
     }
 
-    private void require(boolean holds, String path, String expected) throws IOException {
+    private void require(boolean holds, String path, String expected) {
         if (!holds) {
             throw wrong(path, expected);
         }
     }
 
-    private IllegalArgumentException wrong(String path, String expected) throws IOException {
+    private IllegalArgumentException wrong(String path, String expected) {
         return new IllegalArgumentException(
-                (path.isEmpty() ? "the request" : path) + ": " + parser.getText() + " (expected: " + expected + ")");
+                (path.isEmpty() ? "the request" : path) + ": " + parser.getString() + " (expected: " + expected + ")");
     }
 }

@@ -1,14 +1,5 @@
 package io.drover.platform.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.ByteArrayBuilder;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -24,6 +15,16 @@ import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.util.ByteArrayBuilder;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.DecimalNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Turns messages into the documented, stable JSON of {@code docs/reference/json.md}.
@@ -66,12 +67,12 @@ public final class ProtoJson {
 
     /** The tree as text on one line. */
     public static String compact(JsonNode tree) {
-        return text(tree, JSON.writer());
+        return JSON.writeValueAsString(tree);
     }
 
     /** Returns the tree as indented text with no trailing newline. */
     public static String pretty(JsonNode tree) {
-        return text(tree, JSON.writerWithDefaultPrettyPrinter());
+        return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(tree);
     }
 
     /** Returns the message as indented UTF-8. List items are streamed, because a full tree would fill the heap. */
@@ -87,13 +88,13 @@ public final class ProtoJson {
 
     /** Writes what {@link #prettyBytes} returns, and closes the stream. */
     public static void writePretty(Message message, OutputStream out) throws IOException {
-        try (JsonGenerator generator = JSON.createGenerator(out)
-                .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
-                .useDefaultPrettyPrinter()) {
+        try (JsonGenerator generator = JSON.writerWithDefaultPrettyPrinter()
+                .without(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+                .createGenerator(out)) {
             generator.writeStartObject();
             for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
                 if (field.isRepeated()) {
-                    generator.writeArrayFieldStart(field.getJsonName());
+                    generator.writeArrayPropertyStart(field.getJsonName());
                     for (Object item : (List<?>) message.getField(field)) {
                         generator.writeTree(value(field, item).orElseGet(NODES::nullNode));
                     }
@@ -101,12 +102,14 @@ public final class ProtoJson {
                 } else {
                     Optional<JsonNode> value = single(message, field);
                     if (value.isPresent()) {
-                        generator.writeFieldName(field.getJsonName());
+                        generator.writeName(field.getJsonName());
                         generator.writeTree(value.get());
                     }
                 }
             }
             generator.writeEndObject();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
         }
     }
 
@@ -114,14 +117,6 @@ public final class ProtoJson {
         return !field.hasPresence() || message.hasField(field)
                 ? value(field, message.getField(field))
                 : Optional.empty();
-    }
-
-    private static String text(JsonNode tree, ObjectWriter writer) {
-        try {
-            return writer.writeValueAsString(tree);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // A tree can always be written.
-        }
     }
 
     private static ArrayNode list(FieldDescriptor field, List<?> values) {
@@ -142,12 +137,12 @@ public final class ProtoJson {
             case LONG -> Optional.of(longNode(field, (Long) value));
             case FLOAT, DOUBLE -> number(((Number) value).doubleValue());
             case BOOLEAN -> Optional.of(NODES.booleanNode((Boolean) value));
-            case STRING -> Optional.of(NODES.textNode((String) value));
+            case STRING -> Optional.of(NODES.stringNode((String) value));
             case BYTE_STRING -> Optional.of(NODES.binaryNode(((ByteString) value).toByteArray()));
             case ENUM ->
                 Optional.of(ProtoWords.of((EnumValueDescriptor) value))
                         .filter(word -> !word.isEmpty())
-                        .map(NODES::textNode);
+                        .map(NODES::stringNode);
             case MESSAGE -> Optional.of(message((Message) value));
         };
     }
@@ -173,7 +168,7 @@ public final class ProtoJson {
 
     private static JsonNode message(Message message) {
         if (message instanceof Timestamp time) {
-            return NODES.textNode(
+            return NODES.stringNode(
                     Instant.ofEpochSecond(time.getSeconds(), time.getNanos()).toString());
         }
         if (message instanceof Duration duration) {

@@ -1,7 +1,5 @@
 package io.drover.qemu.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.Certainty;
 import io.drover.model.VmId;
 import io.drover.model.vm.DiskSpec;
@@ -10,6 +8,8 @@ import io.drover.qemu.qmp.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A disk that exists twice because it is being moved. The VM's record says which of the two files counts.
@@ -117,15 +117,15 @@ public record DiskCopy(String id, VmId vm, DiskSpec original, DiskSpec copy, Sid
         JsonNode note = Json.read(content);
         try {
             return new DiskCopy(
-                    note.path("id").asText(),
-                    new VmId(note.path("vm").asText()),
+                    note.path("id").asString(""),
+                    new VmId(note.path("vm").asString("")),
                     SpecFile.disk(note.path("original")),
                     SpecFile.disk(note.path("copy")),
-                    Side.valueOf(note.path("side").asText()),
-                    note.path("switched").asBoolean()
+                    Side.valueOf(note.path("side").asString("")),
+                    note.path("switched").asBoolean(false)
                             ? Stage.SWITCHED
-                            : Stage.valueOf(note.path("stage").asText(Stage.UNTOLD.name())),
-                    note.path("lastWrite").asLong());
+                            : Stage.valueOf(note.path("stage").asString(Stage.UNTOLD.name())),
+                    note.path("lastWrite").asLong(0));
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -1,6 +1,5 @@
 package io.drover.qemu.files;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.vm.DiskSpec;
 import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.host.HostProgram;
@@ -16,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Opens, creates and examines the files of disks. */
 public final class DiskFiles {

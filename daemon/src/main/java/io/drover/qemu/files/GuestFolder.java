@@ -3,7 +3,6 @@ package io.drover.qemu.files;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
@@ -30,6 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What this host keeps of one guest, in a folder with its {@linkplain VmId#plain plain name} that only its user can read:
@@ -286,7 +286,7 @@ public final class GuestFolder {
                     () -> Json.read(SmallFiles.bytes(path.resolve(MOVED)))
                             .properties()
                             .forEach(disk ->
-                                    moved.put(disk.getKey(), disk.getValue().asText())));
+                                    moved.put(disk.getKey(), disk.getValue().asString(""))));
         }
         return moved;
     }

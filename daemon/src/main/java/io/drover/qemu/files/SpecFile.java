@@ -1,8 +1,5 @@
 package io.drover.qemu.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.FailbackMode;
@@ -18,6 +15,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes a guest's {@code spec.json}: its specification and, for information, when its newest process started
@@ -56,23 +56,23 @@ final class SpecFile {
     static VmSpec read(byte[] content) throws IOException {
         JsonNode fields = Json.read(content).path("spec");
         try {
-            VmId id = new VmId(fields.path("id").asText());
-            VmSpec usual = VmSpec.of(id, fields.path("memory").asLong());
+            VmId id = new VmId(fields.path("id").asString(""));
+            VmSpec usual = VmSpec.of(id, fields.path("memory").asLong(0));
             VmSpec spec = VmSpecBuilder.builder(usual)
                     .cpus(fields.path("cpus").asInt(usual.cpus()))
                     .disks(list(fields.path("disks"), SpecFile::disk))
-                    .networks(list(fields.path("networks"), JsonNode::asText))
+                    .networks(list(fields.path("networks"), JsonNode::asString))
                     .priority(Priority.valueOf(
-                            fields.path("priority").asText(usual.priority().name())))
-                    .preferredOwners(list(fields.path("preferredOwners"), owner -> new NodeId(owner.asText())))
-                    .possibleOwners(list(fields.path("possibleOwners"), owner -> new NodeId(owner.asText())))
+                            fields.path("priority").asString(usual.priority().name())))
+                    .preferredOwners(list(fields.path("preferredOwners"), owner -> new NodeId(owner.asString(""))))
+                    .possibleOwners(list(fields.path("possibleOwners"), owner -> new NodeId(owner.asString(""))))
                     .liveMigratable(fields.path("liveMigratable").asBoolean(usual.liveMigratable()))
                     .failback(FailbackMode.valueOf(
-                            fields.path("failback").asText(usual.failback().name())))
+                            fields.path("failback").asString(usual.failback().name())))
                     .maxRestarts(fields.path("maxRestarts").asInt(usual.maxRestarts()))
                     .maxRelocates(fields.path("maxRelocates").asInt(usual.maxRelocates()))
-                    .bootImage(fields.path("bootImage").asText(usual.bootImage()))
-                    .hypervisorId(fields.path("hypervisorId").asText(usual.hypervisorId()))
+                    .bootImage(fields.path("bootImage").asString(usual.bootImage()))
+                    .hypervisorId(fields.path("hypervisorId").asString(usual.hypervisorId()))
                     .build();
             VmSpec.SETTINGS.check(spec);
             return fields.has("machine")
@@ -107,10 +107,10 @@ final class SpecFile {
 
     static DiskSpec disk(JsonNode disk) {
         return new DiskSpec(
-                disk.path("path").asText(),
-                disk.path("format").asText(),
-                disk.path("size").asLong(),
-                disk.path("stamp").asText());
+                disk.path("path").asString(""),
+                disk.path("format").asString(""),
+                disk.path("size").asLong(0),
+                disk.path("stamp").asString(""));
     }
 
     private static ObjectNode toJson(MachineSpec machine) {
@@ -123,11 +123,11 @@ final class SpecFile {
 
     private static MachineSpec machine(JsonNode fields) {
         return MachineSpec.of(
-                fields.path("type").asText(),
-                fields.path("processor").asText(),
-                fields.path("firmware").asText(),
-                fields.path("diskBus").asText(),
-                list(fields.path("macAddresses"), JsonNode::asText));
+                fields.path("type").asString(""),
+                fields.path("processor").asString(""),
+                fields.path("firmware").asString(""),
+                fields.path("diskBus").asString(""),
+                list(fields.path("macAddresses"), JsonNode::asString));
     }
 
     private static <T> List<T> list(JsonNode array, Function<JsonNode, T> element) {

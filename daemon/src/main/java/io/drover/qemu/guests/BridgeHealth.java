@@ -1,6 +1,5 @@
 package io.drover.qemu.guests;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.HostFinding;
 import io.drover.qemu.files.GuestFolder;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks the bridges that guests use. One that has failed counts as needed until it works again; otherwise the host
@@ -45,7 +45,7 @@ public final class BridgeHealth {
         if (link == null || !has(link, "UP")) {
             return Optional.of(link == null ? "is gone" : "is down");
         }
-        Predicate<JsonNode> isPort = port -> port.path("master").asText().equals(bridge);
+        Predicate<JsonNode> isPort = port -> port.path("master").asString("").equals(bridge);
         boolean lacksGuest = links.entrySet().stream()
                 .anyMatch(tap -> bridge.equals(taps.get(tap.getKey())) && !isPort.test(tap.getValue()));
         if (lacksGuest) {
@@ -53,7 +53,7 @@ public final class BridgeHealth {
         }
         List<JsonNode> uplinks = links.values().stream()
                 .filter(isPort)
-                .filter(port -> !GuestFolder.isTap(port.path("ifname").asText()))
+                .filter(port -> !GuestFolder.isTap(port.path("ifname").asString("")))
                 .toList();
         if (uplinks.stream().anyMatch(port -> has(port, "LOWER_UP"))) {
             hadLink.add(bridge);
@@ -63,11 +63,11 @@ public final class BridgeHealth {
                 .filter(port -> hadLink.contains(bridge))
                 .findFirst()
                 .map(port -> "has lost its network: no link at "
-                        + port.path("ifname").asText());
+                        + port.path("ifname").asString(""));
     }
 
     private static boolean has(JsonNode link, String flag) {
         return StreamSupport.stream(link.path("flags").spliterator(), false)
-                .anyMatch(each -> each.asText().equals(flag));
+                .anyMatch(each -> each.asString("").equals(flag));
     }
 }

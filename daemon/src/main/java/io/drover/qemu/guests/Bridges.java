@@ -1,6 +1,5 @@
 package io.drover.qemu.guests;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.Finding;
 import io.drover.model.vm.MachineSpec;
@@ -24,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The host's Linux bridges, and the taps that connect guests to them. The agent makes the taps, so that QEMU needs no
@@ -72,8 +72,8 @@ final class Bridges {
                 .forEach((name, link) -> found.put(
                         name,
                         new Bridge(
-                                link.path("mtu").asInt(),
-                                link.at("/linkinfo/info_data/stp_state").asInt() != 0)));
+                                link.path("mtu").asInt(0),
+                                link.at("/linkinfo/info_data/stp_state").asInt(0) != 0)));
         return found;
     }
 
@@ -91,7 +91,7 @@ final class Bridges {
         try {
             for (JsonNode link : Json.read(said.getBytes(StandardCharsets.UTF_8))) {
                 if (link.has("ifname")) {
-                    found.put(link.path("ifname").asText(), link);
+                    found.put(link.path("ifname").asString(""), link);
                 }
             }
         } catch (IOException e) {

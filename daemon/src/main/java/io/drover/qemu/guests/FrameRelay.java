@@ -1,7 +1,5 @@
 package io.drover.qemu.guests;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.qemu.qmp.Json;
 import io.drover.qemu.qmp.QmpConnection;
@@ -15,6 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Passes the network frames that reach the source after its guest has stopped on to the target. They would otherwise be
@@ -61,8 +61,8 @@ public final class FrameRelay {
 
     private int portOf(String socket) {
         for (JsonNode device : guest.ask("query-chardev")) {
-            Matcher port = PORT.matcher(device.path("filename").asText());
-            if (device.path("label").asText().equals(socket) && port.find()) {
+            Matcher port = PORT.matcher(device.path("filename").asString(""));
+            if (device.path("label").asString("").equals(socket) && port.find()) {
                 return Integer.parseInt(port.group(1));
             }
         }

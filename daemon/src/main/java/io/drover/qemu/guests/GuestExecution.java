@@ -1,8 +1,5 @@
 package io.drover.qemu.guests;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.vm.GuestState;
@@ -13,6 +10,9 @@ import io.drover.qemu.qmp.QmpConnection;
 import io.drover.qemu.qmp.RunState;
 import java.time.Duration;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Starts, pauses and resumes a guest. */
 public final class GuestExecution {
@@ -88,7 +88,7 @@ public final class GuestExecution {
         ObjectNode arguments = QmpConnection.arguments();
         ArrayNode instances = arguments.putArray("instances");
         for (JsonNode instance : guest.ask("query-yank")) {
-            if (instance.path("type").asText().equals("block-node")) {
+            if (instance.path("type").asString("").equals("block-node")) {
                 instances.add(instance);
             }
         }

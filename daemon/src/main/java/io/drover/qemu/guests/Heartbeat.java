@@ -1,7 +1,5 @@
 package io.drover.qemu.guests;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.drover.model.vm.Vitals;
 import io.drover.platform.polling.Deadline;
 import io.drover.platform.polling.MonotonicClock;
@@ -18,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Pings a guest's agent, one step with each poll, and never blocks. A guest is silent if its agent has answered this
@@ -109,7 +109,7 @@ final class Heartbeat {
 
     private static JsonNode agentPort(JsonNode ports) {
         for (JsonNode port : ports) {
-            if (port.path("label").asText().equals("agent")) {
+            if (port.path("label").asString("").equals("agent")) {
                 return port;
             }
         }
@@ -118,8 +118,8 @@ final class Heartbeat {
 
     private void answered(JsonNode port, JsonNode disks, boolean isMissed) {
         // The port serves one caller at a time, and a backup program may be that one.
-        boolean isFree = port.path("filename").asText().startsWith("disconnected:");
-        if (!port.path("frontend-open").asBoolean() || (isMissed && vitals == Vitals.UNKNOWN)) {
+        boolean isFree = port.path("filename").asString("").startsWith("disconnected:");
+        if (!port.path("frontend-open").asBoolean(false) || (isMissed && vitals == Vitals.UNKNOWN)) {
             rest();
             vitals = Vitals.UNKNOWN;
             due = MonotonicClock.SYSTEM.in(polls++ < BOOTING_POLLS ? WHILE_BOOTING : EVERY);
@@ -179,8 +179,8 @@ final class Heartbeat {
     static long requestsIn(JsonNode disks) {
         long sum = 0;
         for (JsonNode disk : disks) {
-            sum += disk.at("/stats/rd_operations").asLong()
-                    + disk.at("/stats/wr_operations").asLong();
+            sum += disk.at("/stats/rd_operations").asLong(0)
+                    + disk.at("/stats/wr_operations").asLong(0);
         }
         return sum;
     }

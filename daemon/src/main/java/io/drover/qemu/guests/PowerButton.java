@@ -54,7 +54,7 @@ public final class PowerButton {
     /** ACPI has no acknowledgement. But a guest that has enabled no event, such as a boot loader, hears nothing. */
     private static boolean mayListen(QemuGuest guest) {
         return !guest.ask("human-monitor-command", QmpConnection.arguments().put("command-line", READ_ENABLED_EVENTS))
-                .asText()
+                .asString("")
                 .strip()
                 .endsWith("= 0x0000");
     }

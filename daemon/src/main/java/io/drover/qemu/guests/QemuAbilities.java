@@ -1,7 +1,5 @@
 package io.drover.qemu.guests;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -20,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What this host's QEMU can do.
@@ -100,16 +100,16 @@ public record QemuAbilities(
         Set<String> types = new HashSet<>();
         connection
                 .ask("query-machines", QemuGuest.ANSWER_DEADLINE)
-                .forEach(type -> types.add(type.path("name").asText()));
+                .forEach(type -> types.add(type.path("name").asString("")));
         Map<String, List<String>> processors = new HashMap<>();
         for (JsonNode model : connection.ask("query-cpu-definitions", QemuGuest.ANSWER_DEADLINE)) {
             List<String> missing = new ArrayList<>();
-            model.path("unavailable-features").forEach(feature -> missing.add(feature.asText()));
-            processors.put(model.path("name").asText(), List.copyOf(missing));
+            model.path("unavailable-features").forEach(feature -> missing.add(feature.asString("")));
+            processors.put(model.path("name").asString(""), List.copyOf(missing));
         }
-        int major = version.path("major").asInt();
-        String number = major + "." + version.path("minor").asText() + "."
-                + version.path("micro").asText();
+        int major = version.path("major").asInt(0);
+        String number = major + "." + version.path("minor").asString("") + "."
+                + version.path("micro").asString("");
         return new QemuAbilities(accelerator, major, number, types, processors, basicFeatures(connection));
     }
 
@@ -122,7 +122,7 @@ public record QemuAbilities(
                 .path("props");
         return properties.properties().stream()
                 .filter(property ->
-                        property.getValue().isBoolean() && property.getValue().asBoolean())
+                        property.getValue().isBoolean() && property.getValue().asBoolean(false))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

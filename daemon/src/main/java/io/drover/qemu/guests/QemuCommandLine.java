@@ -1,6 +1,5 @@
 package io.drover.qemu.guests;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.MachineSpec;
 import io.drover.model.vm.VmSpec;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Builds QEMU command lines. A migration needs identical machines on both sides, so whatever the guest sees follows from

@@ -1,8 +1,5 @@
 package io.drover.qemu.guests;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
@@ -35,6 +32,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A guest on this host: its folder, its QEMU and a single connection, opened lazily and reopened after a failure. Holds
@@ -185,10 +185,10 @@ public final class QemuGuest {
     private static Map<String, Long> sizesOf(JsonNode nodes) {
         Map<String, Long> sizes = new HashMap<>();
         for (JsonNode node : nodes) {
-            String file = node.path("file").asText();
+            String file = node.path("file").asString("");
             // The format's size counts, unless the disk is open as a plain file.
-            if (!node.path("drv").asText().equals("file") || !sizes.containsKey(file)) {
-                sizes.put(file, node.path("image").path("virtual-size").asLong());
+            if (!node.path("drv").asString("").equals("file") || !sizes.containsKey(file)) {
+                sizes.put(file, node.path("image").path("virtual-size").asLong(0));
             }
         }
         return sizes;
@@ -428,7 +428,7 @@ public final class QemuGuest {
     /** Returns whether its QEMU has this version or a later one. */
     public boolean isAtLeast(int major, int minor) {
         JsonNode version = ask("query-version").path("qemu");
-        int own = version.path("major").asInt();
-        return own > major || (own == major && version.path("minor").asInt() >= minor);
+        int own = version.path("major").asInt(0);
+        return own > major || (own == major && version.path("minor").asInt(0) >= minor);
     }
 }

@@ -1,6 +1,5 @@
 package io.drover.qemu.guests;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.text.DurationText;
@@ -25,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Saves and restores a guest's memory in its folder by migrating through a shell command. Injection is impossible

@@ -1,7 +1,5 @@
 package io.drover.qemu.moves;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.vm.DiskSpec;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * QEMU's jobs that copy a running guest's disks, and then keep the copies up to date. The guest never waits for a copy
@@ -77,9 +77,9 @@ final class DiskMirrors {
 
     private static Optional<String> nodeOf(JsonNode nodes, DiskSpec disk, String driver) {
         for (JsonNode node : nodes) {
-            if (node.path("file").asText().equals(disk.path())
-                    && node.path("drv").asText().equals(driver)) {
-                return Optional.of(node.path("node-name").asText());
+            if (node.path("file").asString("").equals(disk.path())
+                    && node.path("drv").asString("").equals(driver)) {
+                return Optional.of(node.path("node-name").asString(""));
             }
         }
         return Optional.empty();
@@ -96,9 +96,9 @@ final class DiskMirrors {
         boolean isReady = true;
         for (DiskCopy move : moves) {
             JsonNode job = healthy(move, "");
-            done += job.path("offset").asLong();
-            total += job.path("len").asLong();
-            isReady &= job.path("ready").asBoolean();
+            done += job.path("offset").asLong(0);
+            total += job.path("len").asLong(0);
+            isReady &= job.path("ready").asBoolean(false);
         }
         bytes = done;
         // The guest's writes add to the total, but progress should never go backwards.
@@ -131,7 +131,7 @@ final class DiskMirrors {
             command.accept(move);
         }
         for (DiskCopy move : moves) {
-            await(move, () -> healthy(move, status).path("status").asText().equals(status));
+            await(move, () -> healthy(move, status).path("status").asString("").equals(status));
         }
     }
 
@@ -172,21 +172,21 @@ final class DiskMirrors {
     private JsonNode healthy(DiskCopy move, String awaited) {
         JsonNode job = job(move).orElseThrow(() -> failure(move, "QEMU has dropped the job"));
         if (job.has("error")) {
-            throw failure(move, job.path("error").asText());
+            throw failure(move, job.path("error").asString(""));
         }
-        if (job.path("status").asText().equals(CONCLUDED) && !awaited.equals(CONCLUDED)) {
+        if (job.path("status").asString("").equals(CONCLUDED) && !awaited.equals(CONCLUDED)) {
             throw failure(move, "the job was cancelled");
         }
         return job;
     }
 
     private String status(DiskCopy move) {
-        return job(move).map(job -> job.path("status").asText()).orElse(CONCLUDED);
+        return job(move).map(job -> job.path("status").asString("")).orElse(CONCLUDED);
     }
 
     private Optional<JsonNode> job(DiskCopy move) {
         for (JsonNode job : guest.ask("query-block-jobs")) {
-            if (job.path("device").asText().equals(move.id())) {
+            if (job.path("device").asString("").equals(move.id())) {
                 return Optional.of(job);
             }
         }

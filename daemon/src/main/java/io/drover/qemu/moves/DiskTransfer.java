@@ -1,6 +1,5 @@
 package io.drover.qemu.moves;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.StoragePlan;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Carries disks to another host with their guest: the target's QEMU serves the copies by NBD, and the source's fills them. */
 final class DiskTransfer {

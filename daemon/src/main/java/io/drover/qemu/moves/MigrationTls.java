@@ -1,7 +1,5 @@
 package io.drover.qemu.moves;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.qemu.guests.QemuGuest;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Secures migration streams with the node's current keys. The target chooses: it offers TLS by putting a name from its

@@ -1,7 +1,5 @@
 package io.drover.qemu.moves;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.OwnName;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HostFiles;
@@ -35,6 +33,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Pre-copy live migration over TCP between QEMUs of the same machine type. QEMU's own handover is not atomic: if the
@@ -190,7 +190,7 @@ public final class QemuMigration implements LiveMigration {
         connection.await("migrate-set-capabilities", capabilities, QemuGuest.ANSWER_DEADLINE);
         connection.await("migrate-incoming", incoming, QemuGuest.ANSWER_DEADLINE);
         JsonNode answer = connection.await("query-migrate", addresses, QemuGuest.ANSWER_DEADLINE);
-        int port = answer.path("socket-address").path(0).path("port").asInt();
+        int port = answer.path("socket-address").path(0).path("port").asInt(0);
         if (port == 0) {
             throw new HypervisorException(
                     Kind.FAILED,

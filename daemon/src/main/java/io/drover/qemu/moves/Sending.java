@@ -1,6 +1,5 @@
 package io.drover.qemu.moves;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendListener;
@@ -23,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The source side of a migration, on its own thread. QEMU events, progress responses and cancel requests go through one
@@ -192,15 +192,15 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
                 shipment.onPasses(progress.passes());
                 listener.progress(progress);
             }
-            onStatus(answer.get().path("status").asText()); // In case the event was lost.
+            onStatus(answer.get().path("status").asString("")); // In case the event was lost.
         }
     }
 
     private MoveProgress progress(JsonNode migration) {
         JsonNode ram = migration.path("ram");
-        long sent = shipment.diskBytes() + ram.path("transferred").asLong();
-        long left = ram.path("remaining").asLong();
-        long total = Math.max(1, ram.path("total").asLong());
+        long sent = shipment.diskBytes() + ram.path("transferred").asLong(0);
+        long left = ram.path("remaining").asLong(0);
+        long total = Math.max(1, ram.path("total").asLong(0));
         // Dirtied pages increase the remainder, but progress should never go backwards.
         percent = Math.max(percent, (int)
                 Math.min(PERCENT_MAX, 100 - Math.round(100 * (1 - shipment.diskShare()) * left / total)));
@@ -208,9 +208,9 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
                 percent,
                 sent,
                 left,
-                ram.path("dirty-sync-count").asInt(),
-                ram.path("dirty-pages-rate").asLong() * ram.path("page-size").asLong(),
-                Math.round(ram.path("mbps").asDouble() * MEGABIT / BITS_PER_BYTE));
+                ram.path("dirty-sync-count").asInt(0),
+                ram.path("dirty-pages-rate").asLong(0) * ram.path("page-size").asLong(0),
+                Math.round(ram.path("mbps").asDouble(0) * MEGABIT / BITS_PER_BYTE));
     }
 
     private void askToCancel() {
@@ -280,12 +280,12 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         long bytes = 0;
         try {
             JsonNode figures = guest.ask("query-migrate");
-            while (figures.path("total-time").asLong() == 0 && !end.isOver()) {
+            while (figures.path("total-time").asLong(0) == 0 && !end.isOver()) {
                 figures = guest.ask("query-migrate"); // QEMU fills this in shortly after "completed".
             }
             bytes = shipment.diskBytes()
-                    + figures.path("ram").path("transferred").asLong();
-            long millis = figures.path("total-time").asLong();
+                    + figures.path("ram").path("transferred").asLong(0);
+            long millis = figures.path("total-time").asLong(0);
             time = millis > 0 && shipment.diskBytes() == 0 ? Duration.ofMillis(millis) : time;
         } catch (HypervisorException e) {
             LOG.debug("vm {}: no figures, its QEMU has ended after it had sent everything", guest.vm(), e);
@@ -321,7 +321,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         if (hasFailedHere || !shipment.isSendingMemory()) {
             return why;
         }
-        String said = guest.ask("query-migrate").path("error-desc").asText();
+        String said = guest.ask("query-migrate").path("error-desc").asString("");
         return said.isEmpty() ? why : said;
     }
 }

@@ -1,6 +1,5 @@
 package io.drover.qemu.moves;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.SendOptions;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.vm.VmSpec;
@@ -13,6 +12,7 @@ import io.drover.qemu.qmp.RunState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a source's QEMU is told during one migration: first to copy the disks that move, then the memory, and at the

@@ -1,19 +1,18 @@
 package io.drover.qemu.qmp;
 
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts JSON trees to and from text. Thread-safe. */
 public final class Json {
     private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             // Under the C locale, Java would garble other characters in the arguments of a process.
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .build();
@@ -39,15 +38,15 @@ public final class Json {
      * @throws IOException if the text is anything else
      */
     public static JsonNode read(byte[] text) throws IOException {
-        return MAPPER.readValue(text, JsonNode.class);
+        try {
+            return MAPPER.readValue(text, JsonNode.class);
+        } catch (JacksonException e) {
+            throw new IOException("not JSON: " + e.getOriginalMessage(), e);
+        }
     }
 
     /** Formats the value on one line. */
     public static String text(JsonNode value) {
-        try {
-            return MAPPER.writeValueAsString(value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // A tree can always be written.
-        }
+        return MAPPER.writeValueAsString(value);
     }
 }

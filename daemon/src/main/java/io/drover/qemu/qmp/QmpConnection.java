@@ -1,8 +1,5 @@
 package io.drover.qemu.qmp;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.platform.polling.MonotonicClock;
@@ -29,6 +26,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A QEMU Machine Protocol (QMP) connection: commands with IDs, responses and events. A dedicated thread connects and
@@ -210,7 +209,7 @@ public final class QmpConnection implements AutoCloseable {
         synchronized (writing) {
             ready = true;
             for (ObjectNode message : early) {
-                if (unanswered.containsKey(message.path("id").asText())) { // Otherwise the caller has given up.
+                if (unanswered.containsKey(message.path("id").asString(""))) { // Otherwise the caller has given up.
                     writeLine(message);
                 }
             }
@@ -241,7 +240,7 @@ public final class QmpConnection implements AutoCloseable {
             }
             if (!first.has("return")) {
                 throw new IOException("QEMU refuses its capabilities: "
-                        + first.path("error").path("desc").asText());
+                        + first.path("error").path("desc").asString(""));
             }
             becomeReady();
             while (true) {
@@ -254,12 +253,12 @@ public final class QmpConnection implements AutoCloseable {
 
     private void dispatch(JsonNode message) {
         if (message.has("event")) {
-            QmpEvent event = new QmpEvent(message.path("event").asText(), message.path("data"));
+            QmpEvent event = new QmpEvent(message.path("event").asString(""), message.path("data"));
             listeners.forEach(listener -> listener.accept(event));
             return;
         }
         answeredAtNanos = MonotonicClock.SYSTEM.nanos();
-        Unanswered asked = unanswered.remove(message.path("id").asText());
+        Unanswered asked = unanswered.remove(message.path("id").asString(""));
         if (asked == null) {
             return; // Its caller has stopped waiting.
         }
@@ -269,7 +268,7 @@ public final class QmpConnection implements AutoCloseable {
             asked.answer()
                     .completeExceptionally(QemuFailure.of(
                             asked.command() + " VM '" + label + "'",
-                            message.path("error").path("desc").asText("unknown error")));
+                            message.path("error").path("desc").asString("unknown error")));
         }
     }
 
@@ -310,7 +309,7 @@ public final class QmpConnection implements AutoCloseable {
                 while (buffer.hasRemaining()) {
                     byte next = buffer.get();
                     if (next == '\n') {
-                        return parse();
+                        return Json.read(line.toByteArray());
                     }
                     line.write(next);
                 }
@@ -323,14 +322,6 @@ public final class QmpConnection implements AutoCloseable {
                 if (read < 0) {
                     throw new EOFException("QEMU has closed the connection");
                 }
-            }
-        }
-
-        private JsonNode parse() throws IOException {
-            try {
-                return Json.read(line.toByteArray());
-            } catch (JsonProcessingException e) {
-                throw new IOException("not JSON: " + e.getOriginalMessage(), e);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.drover.qemu.qmp;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An asynchronous QEMU event.
@@ -11,11 +11,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 public record QmpEvent(String name, JsonNode data) {
     /** Returns the status of a {@code MIGRATION} event; empty for other events. */
     public String migrationStatus() {
-        return name.equals("MIGRATION") ? data.path("status").asText() : "";
+        return name.equals("MIGRATION") ? data.path("status").asString("") : "";
     }
 
     /** Whether the guest has switched itself off. */
     public boolean isShutdownByGuest() {
-        return name.equals("SHUTDOWN") && data.path("reason").asText().equals("guest-shutdown");
+        return name.equals("SHUTDOWN") && data.path("reason").asString("").equals("guest-shutdown");
     }
 }

@@ -1,12 +1,12 @@
 package io.drover.qemu.qmp;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What one guest does, in QEMU's own words, and what that means:
@@ -62,11 +62,11 @@ public record RunState(String runState, String migration, boolean lateActivation
     public static RunState of(JsonNode status, JsonNode migration, JsonNode capabilities, boolean saving) {
         boolean late = false;
         for (JsonNode capability : capabilities) {
-            late |= capability.path("capability").asText().equals("late-block-activate")
-                    && capability.path("state").asBoolean();
+            late |= capability.path("capability").asString("").equals("late-block-activate")
+                    && capability.path("state").asBoolean(false);
         }
         return new RunState(
-                status.path("status").asText(), migration.path("status").asText(), late, saving);
+                status.path("status").asString(""), migration.path("status").asString(""), late, saving);
     }
 
     /** Returns whether the guest is being sent or saved. */

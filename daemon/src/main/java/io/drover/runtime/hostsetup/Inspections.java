@@ -1,9 +1,5 @@
 package io.drover.runtime.hostsetup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.io.ByteStreams;
 import io.drover.api.InspectionResponses;
 import io.drover.cli.command.InspectionRequest;
@@ -37,6 +33,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Connects an inspection to hosts, or to a recording of them. */
 final class Inspections {
@@ -101,22 +103,26 @@ final class Inspections {
         }
         // A pipe has no size.
         try (InputStream in = ByteStreams.limit(Files.newInputStream(file), WireRecording.BYTES_MAX);
-                MappingIterator<JsonNode> records =
-                        new JsonMapper().readerFor(JsonNode.class).readValues(in)) {
+                MappingIterator<JsonNode> records = new JsonMapper()
+                        .readerFor(JsonNode.class)
+                        .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                        .readValues(in)) {
             for (; records.hasNextValue(); count++) {
                 JsonNode record = records.nextValue();
-                Instant at = Instant.parse(record.required("at").asText());
+                Instant at = Instant.parse(record.required("at").asString(""));
                 begun = begun.or(() -> Optional.of(at));
                 byAddress
-                        .computeIfAbsent(record.required("host").asText(), _ -> new ArrayList<>())
+                        .computeIfAbsent(record.required("host").asString(""), _ -> new ArrayList<>())
                         .add(new WsmanExchange(
                                 "",
-                                record.requiredAt("/request/xml").asText(),
-                                record.required("status").asInt(),
-                                record.required("xml").asText(),
+                                record.requiredAt("/request/xml").asString(""),
+                                record.required("status").asInt(0),
+                                record.required("xml").asString(""),
                                 Duration.ZERO));
             }
-        } catch (JsonProcessingException | IllegalArgumentException | DateTimeParseException e) {
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        } catch (JacksonException | IllegalArgumentException | DateTimeParseException e) {
             throw new IOException("record " + count + " is damaged, or was not written by drover inspect --record", e);
         }
         return begun.orElseThrow(() -> new IOException("it has no records"));

@@ -1,7 +1,5 @@
 package io.drover.runtime.hostsetup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.Drover;
 import io.drover.client.AgentList;
 import io.drover.config.ConfigFile;
@@ -28,6 +26,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Operates the self-test's cluster through the ordinary commands. They get a home folder of their own and no environment,
@@ -68,9 +69,9 @@ record SelfTestAgent(Path configFile) implements AgentUnderTest {
     public boolean runsVm() {
         try {
             JsonNode status = JSON.readTree(ask("status", "--output=json").data());
-            return status.at("/nodes/0/state").asText().equals("Up")
-                    && status.at("/vms/0/state").asText().equals("Running");
-        } catch (IOException e) {
+            return status.at("/nodes/0/state").asString("").equals("Up")
+                    && status.at("/vms/0/state").asString("").equals("Running");
+        } catch (JacksonException e) {
             throw TestFailoverFailure.hindered("the cluster's status cannot be read: " + e.getMessage());
         }
     }

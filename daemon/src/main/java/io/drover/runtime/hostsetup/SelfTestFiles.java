@@ -1,8 +1,5 @@
 package io.drover.runtime.hostsetup;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hyperv.assumptions.AssumptionResult;
 import io.drover.hyperv.assumptions.AssumptionTable;
 import java.io.IOException;
@@ -12,6 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The self-test's results in its output folder. The script appends to {@code logs/results.jsonl} too. */
 record SelfTestFiles(Path folder) {

@@ -1,7 +1,5 @@
 package io.drover.runtime.hostsetup;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.administration.SmokeTest;
 import io.drover.hyperv.setup.Scrubber;
@@ -11,7 +9,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
@@ -20,6 +17,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes each exchange to a file as a JSON line of kind {@code wsman}, with the same keys as the
@@ -90,22 +90,22 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
             return;
         }
         StringWriter line = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(line)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), line)) {
             json.writeStartObject();
-            json.writeNumberField("sequence", ++sequence);
-            json.writeStringField("test", test);
+            json.writeNumberProperty("sequence", ++sequence);
+            json.writeStringProperty("test", test);
             if (host.isPresent()) {
-                json.writeStringField("host", scrubber.name(host.get()));
+                json.writeStringProperty("host", scrubber.name(host.get()));
             }
-            json.writeStringField("at", clock.instant().toString());
-            json.writeObjectFieldStart("request");
-            json.writeStringField("kind", "wsman");
-            json.writeStringField("what", exchange.what());
-            json.writeStringField("xml", scrubber.scrub(exchange.request()));
+            json.writeStringProperty("at", clock.instant().toString());
+            json.writeObjectPropertyStart("request");
+            json.writeStringProperty("kind", "wsman");
+            json.writeStringProperty("what", exchange.what());
+            json.writeStringProperty("xml", scrubber.scrub(exchange.request()));
             json.writeEndObject();
-            json.writeNumberField("durationMs", exchange.took().toMillis());
-            json.writeNumberField("status", exchange.status());
-            json.writeStringField("xml", scrubber.scrub(exchange.answer()));
+            json.writeNumberProperty("durationMs", exchange.took().toMillis());
+            json.writeNumberProperty("status", exchange.status());
+            json.writeStringProperty("xml", scrubber.scrub(exchange.answer()));
             json.writeEndObject();
             json.flush();
             bytes += line.append('\n').toString().getBytes(StandardCharsets.UTF_8).length;
@@ -113,8 +113,6 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
                 file.write(line.toString());
                 file.flush();
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("records cannot be written: " + e.getMessage(), e);
         }
     }
 

@@ -8,14 +8,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.NullSerializer;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.NodeId;
@@ -48,6 +40,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.NullSerializer;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * The files shared by one machine's simulated hosts: a folder per node with a file per guest, and a folder of disk
@@ -56,10 +58,12 @@ import java.util.stream.Stream;
 final class SharedFolder {
     /** The files of earlier versions lack some fields. These are read as empty, zero or the default. */
     private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .withConfigOverride(List.class, list -> list.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
             .withConfigOverride(
-                    String.class, text -> text.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+                    List.class, list -> list.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+            .withConfigOverride(
+                    String.class, text -> text.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
             .addModule(new SimpleModule()
                     .addSerializer(Optional.class, NullSerializer.instance)
                     .addDeserializer(Optional.class, new Always<>(Optional.empty()))
@@ -120,7 +124,7 @@ final class SharedFolder {
                 assert lock.isValid();
                 return action.run();
             }
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw failure("use", root, e);
         } finally {
             inProcess.unlock();
@@ -259,7 +263,7 @@ final class SharedFolder {
         return root.resolve(node.value()).resolve(vm.plain() + ENDING);
     }
 
-    private static HypervisorException failure(String act, Path path, IOException cause) {
+    private static HypervisorException failure(String act, Path path, Exception cause) {
         return new HypervisorException(
                 Kind.STORAGE_UNREACHABLE,
                 "cannot " + act + " '" + path + "': " + cause,
@@ -267,11 +271,11 @@ final class SharedFolder {
                 cause);
     }
 
-    private static final class DurationReader extends JsonDeserializer<Duration> {
+    private static final class DurationReader extends ValueDeserializer<Duration> {
 
         @Override
-        public Duration deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            return Duration.parse(parser.getText());
+        public Duration deserialize(JsonParser parser, DeserializationContext context) {
+            return Duration.parse(parser.getString());
         }
 
         @Override
@@ -281,7 +285,7 @@ final class SharedFolder {
     }
 
     /** Reads a part of a VM's record that a simulated host does not keep, such as its machine or its protection level. */
-    private static final class Always<T> extends JsonDeserializer<T> {
+    private static final class Always<T> extends ValueDeserializer<T> {
         private final T value;
 
         Always(T value) {
@@ -289,7 +293,7 @@ final class SharedFolder {
         }
 
         @Override
-        public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        public T deserialize(JsonParser parser, DeserializationContext context) {
             parser.skipChildren();
             return value;
         }

@@ -347,13 +347,4 @@ class AuthorityReplacementTest {
         request.setTrustOnly(false);
         assertFinishes();
     }
-
-    @Test
-    void olderAgentPreventsAnyChange() {
-        host(2).misses = call -> true;
-        host(2).failure = Status.UNIMPLEMENTED;
-
-        assertThatThrownBy(() -> call(host(1), 1)).hasMessageContaining("hv2 is too old");
-        assertThat(host(1).folder.nextAuthority()).doesNotExist();
-    }
 }

@@ -2,8 +2,6 @@ package io.drover.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.api.ProblemTrailer;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
@@ -50,6 +48,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("integration")
 class ApiCallsTest {
@@ -94,7 +94,7 @@ class ApiCallsTest {
                 "Origin",
                 origin);
 
-        assertThat(json(answer).at("/operation/id").asText()).isEqualTo("op1");
+        assertThat(json(answer).at("/operation/id").asString()).isEqualTo("op1");
         assertThat(drains).singleElement().satisfies(drain -> {
             assertThat(drain.getDeadline().getSeconds()).isEqualTo(90);
             assertThat(drain.getContext().getActor()).isEqualTo("127.0.0.1");
@@ -106,7 +106,7 @@ class ApiCallsTest {
         HttpResponse<String> answer = post("GetBackup", "{}");
 
         assertThat(answer.headers().firstValue("Transfer-Encoding")).contains("chunked");
-        assertThat(json(answer).path("text").asText()).hasSize(1 << 20);
+        assertThat(json(answer).path("text").asString()).hasSize(1 << 20);
     }
 
     @Test
@@ -147,8 +147,8 @@ class ApiCallsTest {
         HttpResponse<String> answer = post("StartVm", "{\"vm\": \"" + kind + "\"}");
 
         assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(json(answer).path("kind").asText()).isEqualTo(word);
-        assertThat(json(answer).at("/remedies/0").asText()).isEqualTo("mend it");
+        assertThat(json(answer).path("kind").asString()).isEqualTo(word);
+        assertThat(json(answer).at("/remedies/0").asString()).isEqualTo("mend it");
     }
 
     @ParameterizedTest
@@ -184,7 +184,8 @@ class ApiCallsTest {
 
     @Test
     void aWrongOrOversizedRequestNeverReachesTheCluster() throws Exception {
-        assertThat(json(post("DrainNode", "{\"nod\": 1}")).path("why").asText()).startsWith("there is no field nod");
+        assertThat(json(post("DrainNode", "{\"nod\": 1}")).path("why").asString())
+                .startsWith("there is no field nod");
         assertThat(post("DrainNode", " ".repeat((1 << 20) + 1)).statusCode()).isEqualTo(413);
         assertThat(post("Drain", "{}").statusCode()).isEqualTo(404);
         assertThat(drains).isEmpty();
@@ -251,10 +252,10 @@ class ApiCallsTest {
 
         assertThat(document.path("paths"))
                 .hasSameSizeAs(ClusterServiceGrpc.getServiceDescriptor().getMethods());
-        assertThat(document.findValuesAsText("$ref"))
+        assertThat(document.findValuesAsString("$ref"))
                 .allMatch(reference -> document.at(reference.substring(1)).has("properties"));
         assertThat(document.at("/components/schemas/DrainNodeRequest/properties/deadline/type")
-                        .asText())
+                        .asString())
                 .isEqualTo("number");
     }
 

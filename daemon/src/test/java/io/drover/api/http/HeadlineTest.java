@@ -2,7 +2,6 @@ package io.drover.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.WindowsModel;
@@ -12,6 +11,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class HeadlineTest {
     @Test
@@ -39,7 +39,7 @@ class HeadlineTest {
         pair.cluster.host("hv1").powerOff();
         pair.cluster.ticks(60).ask(Requests.confirmDead("hv1", true));
         ObjectNode page = new Selection("hosts", "", "name", 0).of(statusAfterAWhile(pair));
-        assertThat(page.at("/causes/0/title").asText()).isEqualTo("hv1 is down: a decision is needed for 2 VMs");
+        assertThat(page.at("/causes/0/title").asString()).isEqualTo("hv1 is down: a decision is needed for 2 VMs");
         assertThat(page.at("/hosted/hv1").asInt()).isEqualTo(2);
     }
 
@@ -53,7 +53,7 @@ class HeadlineTest {
                 .build();
 
         assertThat(Stream.of(healthy, occupied, GetStatusResponse.getDefaultInstance())
-                        .map(status -> Headline.of(status).get("mood").asText()))
+                        .map(status -> Headline.of(status).get("mood").asString()))
                 .containsExactly("good", "warn", "bad");
     }
 

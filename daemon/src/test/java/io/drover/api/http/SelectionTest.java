@@ -2,7 +2,6 @@ package io.drover.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
@@ -15,6 +14,7 @@ import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class SelectionTest {
     private static GetStatusResponse.Builder cluster(int nodes, int vmsEach) {
@@ -33,7 +33,7 @@ class SelectionTest {
     }
 
     private static List<String> names(JsonNode tree, String kind) {
-        return tree.path("status").path(kind).findValuesAsText("name");
+        return tree.path("status").path(kind).findValuesAsString("name");
     }
 
     @Test
@@ -62,9 +62,9 @@ class SelectionTest {
         JsonNode causes = new Selection("hosts", "", "", 0).of(status.build()).path("causes");
 
         assertThat(causes).hasSize(1);
-        assertThat(causes.at("/0/why").asText()).isEqualTo(vm.text());
+        assertThat(causes.at("/0/why").asString()).isEqualTo(vm.text());
         assertThat(causes.at("/0/details"))
-                .map(detail -> detail.get("text").asText())
+                .map(detail -> detail.get("text").asString())
                 .containsExactly(host.text());
     }
 
@@ -109,8 +109,8 @@ class SelectionTest {
 
         JsonNode page = new Selection("", "", "", 0).of(status.build());
 
-        assertThat(page.path("failovers").findValuesAsText("node")).containsExactly("hv2");
-        assertThat(page.at("/failovers/0/down").asText()).isEqualTo("0");
-        assertThat(page.at("/replicaFailover/node").asText()).isEqualTo("hv1");
+        assertThat(page.path("failovers").findValuesAsString("node")).containsExactly("hv2");
+        assertThat(page.at("/failovers/0/down").asString()).isEqualTo("0");
+        assertThat(page.at("/replicaFailover/node").asString()).isEqualTo("hv1");
     }
 }

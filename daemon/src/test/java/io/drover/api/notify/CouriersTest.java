@@ -3,8 +3,6 @@ package io.drover.api.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.drover.config.HostPort;
 import io.drover.config.NotificationConfig.Email;
@@ -46,6 +44,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Delivers to real servers on loopback. The mail server is aiosmtpd. */
 @Tag("integration")
@@ -186,12 +186,12 @@ class CouriersTest {
 
         assertThat(got.get(0)).isEqualTo("Bearer s3cret");
         JsonNode json = new ObjectMapper().readTree(got.get(1));
-        assertThat(json.get("title").asText()).isEqualTo(TITLE);
-        assertThat(json.path("type").asText()).isEqualTo("message");
-        assertThat(json.at("/attachments/0/content/type").asText()).isEqualTo("AdaptiveCard");
-        assertThat(json.at("/attachments/0/content/body/7/inlines/0/text").asText())
+        assertThat(json.get("title").asString()).isEqualTo(TITLE);
+        assertThat(json.path("type").asString()).isEqualTo("message");
+        assertThat(json.at("/attachments/0/content/type").asString()).isEqualTo("AdaptiveCard");
+        assertThat(json.at("/attachments/0/content/body/7/inlines/0/text").asString())
                 .isEqualTo("OVER: hv2 is down");
-        assertThat(json.at("/begun/0/subject").asText()).isEqualTo("Büro");
+        assertThat(json.at("/begun/0/subject").asString()).isEqualTo("Büro");
         assertThat(json.get("over"))
                 .hasToString("[{\"kind\":\"node_down\",\"subject\":\"hv2\",\"severity\":\"critical\","
                         + "\"text\":\"node hv2 is down\"}]");

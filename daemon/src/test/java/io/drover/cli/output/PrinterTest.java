@@ -2,19 +2,19 @@ package io.drover.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.StringNode;
 
 class PrinterTest {
     /** Prints to a stream that has a code page, as on Windows. */
     private static String printed(Format format, String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new Printer(new PrintStream(bytes, true, StandardCharsets.ISO_8859_1), format, true)
-                .print(() -> new TextNode(text), () -> List.of(text));
+                .print(() -> new StringNode(text), () -> List.of(text));
         return bytes.toString(StandardCharsets.UTF_8).strip();
     }
 

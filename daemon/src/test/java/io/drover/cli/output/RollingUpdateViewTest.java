@@ -25,6 +25,6 @@ class RollingUpdateViewTest {
         assertThat(String.join("\n", view.lines(false)))
                 .containsPattern("hv1 +2030-01-12 03:30")
                 .containsPattern("hv2 +not recorded +dismissed: it was down");
-        assertThat(view.tree().at("/hostUpdates/0/updatedAt").asText()).isEqualTo(at.toString());
+        assertThat(view.tree().at("/hostUpdates/0/updatedAt").asString()).isEqualTo(at.toString());
     }
 }

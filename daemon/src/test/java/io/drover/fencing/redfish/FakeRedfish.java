@@ -1,10 +1,5 @@
 package io.drover.fencing.redfish;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -26,6 +21,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A Redfish service as DMTF's schemas describe it: root, sessions, a collection of systems with their resets. What goes
@@ -249,7 +249,7 @@ public final class FakeRedfish implements AutoCloseable {
             if ("$expand=.".equals(exchange.getRequestURI().getQuery())) {
                 resource.path("Members")
                         .forEach(link -> ((ObjectNode) link)
-                                .setAll(resources.get(link.path("@odata.id").asText())));
+                                .setAll(resources.get(link.path("@odata.id").asString())));
             }
             return Reply.of(200, resource);
         }
@@ -273,7 +273,7 @@ public final class FakeRedfish implements AutoCloseable {
                 return Reply.of(200, info);
             }
             if (method.equals("POST") && path.equals(computer.target)) {
-                return reset(computer, JSON.readTree(body).path("ResetType").asText());
+                return reset(computer, JSON.readTree(body).path("ResetType").asString());
             }
         }
         return notFound(path);
@@ -295,14 +295,14 @@ public final class FakeRedfish implements AutoCloseable {
     }
 
     private Reply login(JsonNode login) {
-        boolean right = login.path("UserName").asText().equals(USER)
-                && login.path("Password").asText().equals(PASSWORD);
+        boolean right = login.path("UserName").asString().equals(USER)
+                && login.path("Password").asString().equals(PASSWORD);
         if (!right) {
             // Some services say what they were sent; whoever logs that has logged a password.
             return error(
                     401,
                     "Base.1.0.ResourceAtUriUnauthorized",
-                    "Login with " + login.path("Password").asText() + " is refused.");
+                    "Login with " + login.path("Password").asString() + " is refused.");
         }
         String id = UUID.randomUUID().toString();
         sessions.add(id);

@@ -72,7 +72,7 @@ class JsonMessagesTest {
             {"spec": {"cpus": 4294967297}}    | spec.cpus: 4294967297 (expected: a whole number
             {"spec": {"memory": 1e999999999}} | spec.memory: 1e999999999 (expected: a number)
             {"spec": {"networks": "lan"}}     | spec.networks: lan (expected: a list)
-            {"node": "a", "node": "b"}        | it is not JSON: Duplicate field
+            {"node": "a", "node": "b"}        | it is not JSON: Duplicate Object property
             {"node": "a"} {}                  | there is more text after the object
             {"node": "a"                      | it is not JSON
             []                                | the request: [ (expected: an object)

@@ -2,7 +2,6 @@ package io.drover.platform.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
 import io.drover.proto.v1.ClusterSettingsRecord;
@@ -12,6 +11,7 @@ import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmRecord;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class ProtoJsonTest {
     @Test
@@ -32,8 +32,8 @@ class ProtoJsonTest {
                 .setState(NodeState.NODE_STATE_UP)
                 .setDrainStatus(DrainStatus.DRAIN_STATUS_IN_PROGRESS)
                 .build());
-        assertThat(tree.get("state").textValue()).isEqualTo("Up");
-        assertThat(tree.get("drainStatus").textValue()).isEqualTo("InProgress");
+        assertThat(tree.get("state").stringValue()).isEqualTo("Up");
+        assertThat(tree.get("drainStatus").stringValue()).isEqualTo("InProgress");
         assertThat(ProtoWords.of(VmPriority.VM_PRIORITY_NO_AUTO_START)).isEqualTo("NoAutoStart");
         assertThat(ProtoWords.of(VmPriority.VM_PRIORITY_UNSPECIFIED)).isEmpty();
         assertThat(ProtoWords.of(VmPriority.UNRECOGNIZED)).isEqualTo("Unrecognized");
@@ -43,7 +43,7 @@ class ProtoJsonTest {
     void keepsAnEnumValueOfANewerVersionVisible() {
         ObjectNode tree =
                 ProtoJson.tree(NodeStatus.newBuilder().setStateValue(99).build());
-        assertThat(tree.get("state").textValue()).isEqualTo("Unrecognized");
+        assertThat(tree.get("state").stringValue()).isEqualTo("Unrecognized");
     }
 
     @Test

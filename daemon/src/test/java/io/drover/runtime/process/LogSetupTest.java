@@ -10,8 +10,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.read.ListAppender;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.BasicMDCAdapter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class LogSetupTest {
     private final LoggerContext logging = new LoggerContext();
@@ -101,10 +101,10 @@ class LogSetupTest {
                 .log("took leadership of {}", "a"));
 
         JsonNode json = new ObjectMapper().readTree(line);
-        assertThat(json.get("level").asText()).isEqualTo("INFO");
-        assertThat(json.get("loggerName").asText()).isEqualTo("io.drover.X");
-        assertThat(json.get("formattedMessage").asText()).isEqualTo("took leadership of a");
-        assertThat(json.get("kvpList").get(0).get("epoch").asText()).isEqualTo("12");
+        assertThat(json.get("level").asString()).isEqualTo("INFO");
+        assertThat(json.get("loggerName").asString()).isEqualTo("io.drover.X");
+        assertThat(json.get("formattedMessage").asString()).isEqualTo("took leadership of a");
+        assertThat(json.get("kvpList").get(0).get("epoch").asString()).isEqualTo("12");
         assertThat(line).endsWith("\n").hasLineCount(1);
     }
 
