@@ -35,8 +35,7 @@
     <metrics.version>4.2.40</metrics.version>
     <prometheus.version>1.10.0</prometheus.version>
     <logback.version>1.6.10</logback.version>
-    <!-- The newest version of which the processor is published. -->
-    <record-builder.version>52</record-builder.version>
+    <record-builder.version>53</record-builder.version>
     <!-- The default test tier, as a JUnit tag expression. PIT reads it too, and would split it at spaces. -->
     <test.tags>smoke|!(extended|search|laboratory|campaign)</test.tags>
     <!-- The classes named *IT that the gate runs. A step that fails gets a second try on a new cluster. -->

@@ -1,5 +1,5 @@
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 import io.drover.hyperv.guests.WorkerProcess;
 import io.drover.hyperv.testfailover.LocalMachine;
 import java.io.IOException;
@@ -26,8 +26,8 @@ public final class EmulatedMachine implements LocalMachine {
         while (true) {
             Map<String, Process> unneeded = new HashMap<>(workers);
             for (JsonNode vm : JSON.readTree(control("GET", "vms")).elements().next()) {
-                String guid = vm.path("Id").asText();
-                if (vm.path("State").asText().matches("(?i)(off|saved).*")) {
+                String guid = vm.path("Id").asString();
+                if (vm.path("State").asString().matches("(?i)(off|saved).*")) {
                     continue;
                 } else if (!workers.containsKey(guid)) {
                     // The GUID has to be the first argument. After that empty file, cat waits for its input.
@@ -40,7 +40,7 @@ public final class EmulatedMachine implements LocalMachine {
                 } else if (workers.get(guid).isAlive()) {
                     unneeded.remove(guid);
                 } else {
-                    control("POST", "vm/crash?vm=" + vm.path("Name").asText());
+                    control("POST", "vm/crash?vm=" + vm.path("Name").asString());
                 }
             }
             unneeded.keySet().forEach(guid -> workers.remove(guid).destroy());
@@ -53,7 +53,7 @@ public final class EmulatedMachine implements LocalMachine {
         try {
             JsonNode hosts =
                     JSON.readTree(Path.of(System.getenv("EMULATED_HOSTS")).toFile());
-            URI address = URI.create(hosts.path("control").asText() + path);
+            URI address = URI.create(hosts.path("control").asString() + path);
             HttpURLConnection request = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
             request.setRequestMethod(method);
             return request.getInputStream().readAllBytes();
