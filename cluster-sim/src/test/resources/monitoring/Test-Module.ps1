@@ -71,11 +71,11 @@ Assert-Like 'stop' (Get-DroverVM files | Stop-DroverVM -TurnOff).State 'Complete
 Assert-Like 'start' (Get-DroverVM | Where-Object Desired -eq Off | Start-DroverVM).Vm 'files'
 Assert-Like 'stop of several' (Get-DroverVM | Stop-DroverVM -TurnOff).State 'Completed Completed'
 Assert-Like 'start of several' (Get-DroverVM | Start-DroverVM).Vm 'dc01 files'
-Assert-Like 'setting of several' (Get-DroverVM | Set-DroverVM -Setting @{ maxRestarts = 2 }).Spec.maxRestarts '2 2'
 
 # Adding, changing and removing VMs. The object has the properties of Get-VM's.
 $hyperV = [pscustomobject] @{ Name = 'files'; VMName = 'files'; ComputerName = 'NODE1'; Id = [guid]::NewGuid() }
 $null = Connect-DroverCluster $agents -CredentialFile "$Folder/cluster/admin.pem"
+Assert-Like 'setting of several' (Get-DroverVM | Set-DroverVM -Setting @{ maxRestarts = 2 }).Spec.maxRestarts '2 2'
 Assert-Like 'VM of Get-VM' ($hyperV | Get-DroverVM).Name 'files'
 Assert-Like 'setting' ($hyperV | Set-DroverVM -Setting @{ priority = 'high'; preferredOwners = 'node1', 'node3' }).Priority 'High'
 Assert-Like 'present value' (Get-DroverSetting preferredOwners -VM files).Value 'node1,node3'

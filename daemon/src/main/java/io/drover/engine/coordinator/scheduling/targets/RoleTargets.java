@@ -17,12 +17,10 @@ import io.drover.model.operation.RoleStep;
 import io.drover.model.problem.MoveObstacles;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.RoleObstacles;
-import io.drover.model.report.NodeReport;
 import io.drover.model.vm.MoveCondition;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.WindowsCluster.Role;
-import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -198,9 +196,5 @@ public final class RoleTargets {
     private long free(NodeView host) {
         return host.report().map(said -> said.resources().memoryAvailable()).orElse(0L)
                 - arriving.getOrDefault(host.id(), 0L);
-    }
-
-    private Optional<WindowsMembership> membership(RoleStep step) {
-        return view.node(step.source()).flatMap(NodeView::report).flatMap(NodeReport::windows);
     }
 }
