@@ -105,8 +105,13 @@ public final class ClusterClient implements AutoCloseable {
      * @throws CommandException if the call is refused or no agent can answer it
      */
     public <T> T read(Function<ClusterServiceBlockingStub, T> call) {
+        return read(call, READ_TRY);
+    }
+
+    /** Like {@link #read(Function)}, with another limit for each agent. */
+    public <T> T read(Function<ClusterServiceBlockingStub, T> call, Duration within) {
         List<Problem> problems = new ArrayList<>();
-        return round(call, READ_TRY, problems, answer -> true).orElseThrow(() -> failure(problems, false));
+        return round(call, within, problems, answer -> true).orElseThrow(() -> failure(problems, false));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.drover.cli.status;
 
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.PeriodOptions;
+import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.IncidentView;
 import io.drover.cli.output.Printer;
 import io.drover.client.ClusterClient;
@@ -38,7 +39,8 @@ public final class IncidentCommand extends BaseCommand.Client {
         Surroundings here = program().surroundings();
         GetIncidentRequest.Builder request = GetIncidentRequest.newBuilder().setId(id);
         period.read(here.clock().instant().atZone(here.zone()), request::setSince, request::setUntil);
-        GetIncidentResponse answer = client.read(stub -> stub.getIncident(request.build()));
+        // The first question after an election has the whole history read.
+        GetIncidentResponse answer = client.read(stub -> stub.getIncident(request.build()), WriteCommand.WITH_HOSTS);
         if (!answer.hasIncident() && !id.isEmpty()) {
             throw CommandException.of(
                     ExitCode.USAGE,

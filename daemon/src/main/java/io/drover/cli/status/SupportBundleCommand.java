@@ -3,6 +3,7 @@ package io.drover.cli.status;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.PeriodOptions;
+import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.IncidentView;
 import io.drover.client.ClusterClient;
 import io.drover.proto.v1.GetConfigRequest;
@@ -84,7 +85,8 @@ public final class SupportBundleCommand extends BaseCommand {
     private void ask(ClusterClient client, GetIncidentRequest period, SupportBundle bundle) {
         bundle.addJson("status.json", client.status());
         bundle.attempt("the incident", () -> {
-            GetIncidentResponse incident = BundleFields.shownOf(client.read(stub -> stub.getIncident(period)));
+            GetIncidentResponse incident =
+                    BundleFields.shownOf(client.read(stub -> stub.getIncident(period), WriteCommand.WITH_HOSTS));
             bundle.addJson("incident.json", incident);
             bundle.add(
                     "incident.txt",
