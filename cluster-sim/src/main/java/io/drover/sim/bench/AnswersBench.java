@@ -52,7 +52,7 @@ final class AnswersBench extends Bench {
     @Option(
             names = "--only",
             split = ",",
-            defaultValue = "COMMAND,HTTP,WEB_UI,POWERSHELL",
+            defaultValue = "COMMAND,BULK,HTTP,WEB_UI,POWERSHELL",
             description = "The interfaces. Default: ${DEFAULT-VALUE}.")
     private Set<Way> ways = Set.of();
 
@@ -143,7 +143,11 @@ final class AnswersBench extends Bench {
         }
         if (ways.contains(Way.COMMAND)) {
             trial.commands(runs);
+        }
+        if (ways.contains(Way.BULK)) {
             trial.bulkChanges(Duration.ofSeconds(limit));
+        }
+        if (ways.contains(Way.COMMAND)) {
             trial.withoutQuorum(runs);
         }
     }

@@ -59,6 +59,8 @@ final class AnswersTrial {
     /** An interface, or another kind of figure. */
     enum Way {
         COMMAND,
+        /** A command that changes all VMs. */
+        BULK,
         HTTP,
         WEB_UI,
         POWERSHELL,
@@ -166,9 +168,9 @@ final class AnswersTrial {
                 .start();
         if (!change.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
             change.destroyForcibly().waitFor();
-            figures.add(Way.COMMAND, question, Double.POSITIVE_INFINITY);
+            figures.add(Way.BULK, question, Double.POSITIVE_INFINITY);
         } else if (change.exitValue() == 0) {
-            figures.add(Way.COMMAND, question, Waits.millisSince(begun));
+            figures.add(Way.BULK, question, Waits.millisSince(begun));
         } else {
             throw new IOException(question + " has ended with " + change.exitValue() + "; see " + log);
         }
