@@ -381,7 +381,8 @@ public final class CoordinatorSeat implements Election.Listener {
                 ResumeOrders.due(view, report),
                 GuestNames.orders(mirror.records().vms(), waiting, report),
                 joined(OldCopies.due(view, report), mirror.records().replicaOrders(view, report)),
-                epoch.flatMap(term -> BlockedProbes.trialFor(report, term.coordinator(), heard.byNode(), instant())));
+                epoch.flatMap(
+                        term -> BlockedProbes.practiceProbeFor(report, term.coordinator(), heard.byNode(), instant())));
     }
 
     private static <T> List<T> joined(List<T> first, List<T> second) {
@@ -431,7 +432,7 @@ public final class CoordinatorSeat implements Election.Listener {
      */
     public CompletionStage<AcceptedRequest> submit(Request request) {
         CompletableFuture<AcceptedRequest> answer = new CompletableFuture<>();
-        if (enqueue(request, answer, false)) {
+        if (enqueue(request, answer, 0)) {
             changed();
         }
         return answer;
@@ -442,18 +443,18 @@ public final class CoordinatorSeat implements Election.Listener {
         List<CompletableFuture<AcceptedRequest>> answers = new ArrayList<>();
         for (Request part : parts) {
             answers.add(new CompletableFuture<>());
-            enqueue(part, answers.getLast(), true);
+            enqueue(part, answers.getLast(), parts.size());
         }
         changed();
         return answers;
     }
 
-    private boolean enqueue(Request request, CompletableFuture<AcceptedRequest> answer, boolean isPart) {
+    private boolean enqueue(Request request, CompletableFuture<AcceptedRequest> answer, int parts) {
         if (!isSeated()) {
             answer.completeExceptionally(WaitingRequests.noCoordinator("this node does not coordinate"));
             return false;
         }
-        return requests.add(request, answer, loop.instant(), isPart);
+        return requests.add(request, answer, loop.instant(), parts);
     }
 
     /** Coalesces a burst of changes into one round. Requests are not delayed. */

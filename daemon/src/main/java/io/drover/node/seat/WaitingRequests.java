@@ -37,6 +37,9 @@ final class WaitingRequests {
     /** How long a request waits for host reports. This spans several of them. */
     private static final Duration HOSTS_WORD = Duration.ofSeconds(5);
 
+    /** How much longer the parts of a wish wait, for each part: a host puts one guest after the other under its lease. */
+    private static final Duration HOSTS_WORD_PER_PART = Duration.ofMillis(100);
+
     /** How long a request waits for the possible owners of roles. The web UI gives up on an answer after 18 s. */
     private static final Duration OWNERS_READ = Duration.ofSeconds(15);
 
@@ -52,13 +55,23 @@ final class WaitingRequests {
      *
      * @param arrivedAt from when its waits for host reports count
      * @param tries the number of write conflicts so far
-     * @param isPart whether it is one VM's part of a wish about several
+     * @param parts how many parts of a wish about several VMs came together, including this one; 0 if it is no such part
      */
     record Waiting(
-            Request request, CompletableFuture<AcceptedRequest> answer, Instant arrivedAt, int tries, boolean isPart) {}
+            Request request, CompletableFuture<AcceptedRequest> answer, Instant arrivedAt, int tries, int parts) {
+
+        boolean isPart() {
+            return parts > 0;
+        }
+
+        /** Returns the time from which the request is decided without the reports that it lacks. */
+        private Instant reportsDueAt() {
+            return arrivedAt.plus(HOSTS_WORD).plus(HOSTS_WORD_PER_PART.multipliedBy(Math.max(0, parts - 1)));
+        }
+    }
 
     /** Queues a request, or refuses it and returns false if the queue is full. */
-    boolean add(Request request, CompletableFuture<AcceptedRequest> answer, Instant now, boolean isPart) {
+    boolean add(Request request, CompletableFuture<AcceptedRequest> answer, Instant now, int parts) {
         if (queue.size() + aside.size() >= LIMIT) {
             answer.completeExceptionally(new RequestException(RequestError.of(
                     ErrorKind.REFUSED,
@@ -67,7 +80,7 @@ final class WaitingRequests {
                     "try again in a few seconds")));
             return false;
         }
-        queue.add(new Waiting(request, answer, now, 0, isPart));
+        queue.add(new Waiting(request, answer, now, 0, parts));
         return true;
     }
 
@@ -88,13 +101,13 @@ final class WaitingRequests {
 
     /** Removes and returns the next request, if it is such a part. */
     Optional<Waiting> nextPart() {
-        return queue.isEmpty() || !queue.element().isPart ? Optional.empty() : next();
+        return queue.isEmpty() || !queue.element().isPart() ? Optional.empty() : next();
     }
 
     /** Requeues a request at the front. */
     private void tryAgain(Waiting waiting) {
         queue.addFirst(
-                new Waiting(waiting.request, waiting.answer, waiting.arrivedAt, waiting.tries + 1, waiting.isPart));
+                new Waiting(waiting.request, waiting.answer, waiting.arrivedAt, waiting.tries + 1, waiting.parts));
     }
 
     List<Request> aside() {
@@ -128,9 +141,9 @@ final class WaitingRequests {
     Optional<Verdict.Accepted> decide(Waiting waiting, ClusterView view, Instant now, Consumer<String> stepDown) {
         Request request = References.resolve(view, waiting.request());
         if (awaitsOwners(view, request, waiting.arrivedAt(), now)
-                || (waiting.isPart && SeveralVms.follows(view, request, aside()))
-                || (now.isBefore(waiting.arrivedAt().plus(HOSTS_WORD)) && AwaitedReports.isAwaited(view, request))) {
-            aside.add(new Waiting(request, waiting.answer, waiting.arrivedAt, waiting.tries, waiting.isPart));
+                || (waiting.isPart() && SeveralVms.follows(view, request, aside()))
+                || (now.isBefore(waiting.reportsDueAt()) && AwaitedReports.isAwaited(view, request))) {
+            aside.add(new Waiting(request, waiting.answer, waiting.arrivedAt, waiting.tries, waiting.parts));
             return Optional.empty();
         }
         Verdict verdict = Intake.answer(view, request);

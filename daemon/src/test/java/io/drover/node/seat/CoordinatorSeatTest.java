@@ -374,12 +374,12 @@ class CoordinatorSeatTest {
     }
 
     private CompletableFuture<AcceptedRequest> add() {
-        return seat.submit(new Request.AddVm(
-                        new Request.Context("admin", "", false, ""),
-                        VmSpec.of(OWN, 1L << 20),
-                        Optional.empty(),
-                        DesiredState.RUNNING))
-                .toCompletableFuture();
+        return seat.submit(addition(OWN, DesiredState.RUNNING)).toCompletableFuture();
+    }
+
+    private static Request addition(VmId vm, DesiredState desired) {
+        return new Request.AddVm(
+                new Request.Context("admin", "", false, ""), VmSpec.of(vm, 1L << 20), Optional.empty(), desired);
     }
 
     @Test
@@ -415,6 +415,26 @@ class CoordinatorSeatTest {
         assertThat(answer).isCompletedExceptionally();
         assertThatThrownBy(answer::join).hasMessageContaining("has not yet confirmed that its lease covers the VM");
         assertThat(records.find(RecordKey.of(OWN))).isEmpty();
+    }
+
+    @Test
+    void aHostHasMoreTimeToPutAVmUnderItsLeaseIfManyAreAddedTogether() {
+        elect();
+        report(1, false);
+        List<Request> parts = new ArrayList<>(List.of(addition(OWN, DesiredState.RUNNING)));
+        IntStream.range(0, 50).forEach(i -> parts.add(addition(VmId.of("other" + i), DesiredState.OFF)));
+
+        CompletableFuture<AcceptedRequest> answer = seat.submitTogether(parts).getFirst();
+        for (int report = 2; report <= 5; report++) {
+            store.storeAll();
+            loop.pass(Duration.ofSeconds(2));
+            report(report, false);
+        }
+        assertThat(answer).isNotDone();
+        report(6, true);
+        store.storeAll();
+
+        assertThat(answer).isCompleted();
     }
 
     @Test
