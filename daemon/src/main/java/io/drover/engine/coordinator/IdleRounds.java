@@ -56,6 +56,8 @@ public final class IdleRounds {
      * @param state decides what is due for its VMs, so that need not stay due beyond it
      * @param isDue whether it is to be fenced; empty unless it is suspected
      * @param isSpared whether it is suspected and may not be fenced. Voters may change only while that lasts
+     * @param isAwaited whether it is gone, but keeps its VMs after the coordinator's own isolation. A sign of life
+     *     shortens that wait
      * @param isPowerOffDue whether its silence calls for a power-off that is not stored yet
      * @param isRebootOverdue whether a rolling update has waited long enough for it
      * @param liveness empty unless the node has VMs and an expired lease
@@ -66,6 +68,7 @@ public final class IdleRounds {
             boolean hasStoppedReporting,
             Optional<Boolean> isDue,
             boolean isSpared,
+            boolean isAwaited,
             boolean isPowerOffDue,
             boolean isRebootOverdue,
             Optional<FencingRule.Liveness> liveness) {}
@@ -152,6 +155,8 @@ public final class IdleRounds {
                     NodeStates.hasStoppedReporting(node, view),
                     isDue,
                     isSpared,
+                    NodeStates.isGone(node.record())
+                            && Suspicion.recovery(node, view).isPresent(),
                     PowerCycles.isUnrecorded(node, view),
                     node.record().isPausedByUpdate() && new UpdatedHost(view, node).isOverdue(),
                     liveness));

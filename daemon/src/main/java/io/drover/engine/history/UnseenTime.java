@@ -266,11 +266,16 @@ final class UnseenTime {
                         && loss.at().isBefore(gap.to().plus(SHORT)))
                 .filter(loss -> lastHost.isEmpty() || lastHost.equals(loss.host()))
                 .filter(loss -> !loss.at().isAfter(gap.to()) || !loss.host().equals(starts.get(gap.to())))
-                .filter(loss -> down.parts(gap.to(), loss.at()).stream()
-                        .noneMatch(later ->
-                                isHostLost(later.value()) || later.value().isUnknown()))
+                .filter(loss ->
+                        down.parts(gap.to(), loss.at()).stream().noneMatch(later -> accountsFor(later, loss, gap)))
                 .findFirst()
                 .map(loss -> new DownReason(OutageCause.HOST_LOST, loss.host()));
+    }
+
+    /** A host that is cut off pauses its guests before it is given up, so any new outage there accounts for its loss. */
+    private boolean accountsFor(PeriodMap.Part<DownReason> later, LostGuest loss, PeriodMap.Part<DownReason> gap) {
+        boolean isNewOutageThere = later.value().host().equals(loss.host()) && !down.covers(gap.to(), later.from());
+        return isHostLost(later.value()) || later.value().isUnknown() || isNewOutageThere;
     }
 
     private static boolean isShort(PeriodMap.Part<DownReason> gap) {
