@@ -12,6 +12,7 @@ import io.drover.hyperv.host.Capacity;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.ScratchRemovals;
+import io.drover.model.text.Summaries;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -103,9 +104,10 @@ public final class SingleHostTestFailover implements AutoCloseable {
         try {
             // The first call may have to wait for WMI to load its provider.
             Patience patience = new Patience(parts, () -> false);
-            return patience.retrying(e -> e.kind() == HypervisorException.Kind.TIMEOUT, new Inventory(calls)::systems)
-                            .size()
-                    + " VMs on Windows " + new Capacity(calls).windowsVersion();
+            int vms = patience.retrying(
+                            e -> e.kind() == HypervisorException.Kind.TIMEOUT, new Inventory(calls)::systems)
+                    .size();
+            return Summaries.count(vms, "VM") + " on Windows " + new Capacity(calls).windowsVersion();
         } catch (HypervisorException e) {
             throw TestFailoverFailure.wrong(e.getMessage() + "; " + e.remedy());
         }

@@ -90,7 +90,7 @@ final class NodeRequests {
                 reason(
                         EventKind.DRAIN_BEGUN,
                         operation,
-                        "is paused and drained of " + count + " VMs" + because(request.context())));
+                        "is paused and drained of " + Summaries.count(count, "VM") + because(request.context())));
         return Verdicts.accepted(round, operation, plan);
     }
 
@@ -235,7 +235,9 @@ final class NodeRequests {
                 reason(
                         EventKind.NODE_RESUMED,
                         operation,
-                        (isInService ? "is in service, " : "is taken back into service, ") + count + " VMs return"
+                        (isInService ? "is in service, " : "is taken back into service, ")
+                                + Summaries.count(count, "VM")
+                                + (count == 1 ? " returns" : " return")
                                 + because(request.context())));
         return Verdicts.accepted(round, operation, plan);
     }

@@ -13,6 +13,7 @@ import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
+import io.drover.model.text.Summaries;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;
@@ -166,7 +167,8 @@ public final class References {
                         "there is no VM '" + name + "'",
                         view.vms().isEmpty()
                                 ? "the cluster has no VMs"
-                                : "none of the cluster's " + view.vms().size() + " VMs has that name"
+                                : "the cluster has "
+                                        + Summaries.count(view.vms().size(), "VM") + ", but none of that name"
                                         + NearMiss.hint(name, vmNames(view)),
                         Remedy.of(ActionKind.LIST_VMS))
                 .coded(RefusalCode.NO_SUCH_VM);

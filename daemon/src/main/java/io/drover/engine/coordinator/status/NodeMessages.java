@@ -144,6 +144,6 @@ public final class NodeMessages {
                 .map(text -> " (" + text + ")")
                 .orElse("");
         return operation.kind().text() + " " + operation.id() + ": " + done + " of "
-                + operation.shownSteps().size() + " VMs" + waits;
+                + Summaries.count(operation.shownSteps().size(), "VM") + waits;
     }
 }

@@ -153,7 +153,7 @@ class CancelTest {
         RequestError vm = cluster.refused(Requests.cancel("vm9"));
         assertThat(vm.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(vm.what()).isEqualTo("there is no VM 'vm9'");
-        assertThat(vm.why()).isEqualTo("none of the cluster's 2 VMs has that name, did you mean 'vm1'?");
+        assertThat(vm.why()).isEqualTo("the cluster has 2 VMs, but none of that name, did you mean 'vm1'?");
         RequestError operation = cluster.refused(Requests.cancel(new OperationId("1-77")));
         assertThat(operation.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(operation.what()).isEqualTo("there is no operation '1-77'");

@@ -17,6 +17,7 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.text.Summaries;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,7 +68,11 @@ public final class RebootFailback {
         round.putTogether(
                 plain,
                 resume,
-                Reason.of(Severity.INFO, EventKind.DRAIN, node.id(), "is back, " + steps.size() + " VMs return to it")
+                Reason.of(
+                                Severity.INFO,
+                                EventKind.DRAIN,
+                                node.id(),
+                                "is back, and takes back " + Summaries.count(steps.size(), "VM"))
                         .in(resume.id()));
     }
 

@@ -18,6 +18,7 @@ import io.drover.model.operation.LeftToHypervisor;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.Purpose;
+import io.drover.model.text.Summaries;
 import io.drover.model.update.DrainPolicy;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -98,7 +99,7 @@ public final class ShutdownDrain {
                                     Severity.INFO,
                                     EventKind.DRAIN_BEGUN,
                                     id,
-                                    "is shutting down and is drained of " + here.size() + " VMs")
+                                    "is shutting down and is drained of " + Summaries.count(here.size(), "VM"))
                             .in(drain.id()));
         } else if (mode != node.mode()) {
             round.put(
