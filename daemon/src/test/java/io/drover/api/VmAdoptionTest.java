@@ -338,13 +338,6 @@ class VmAdoptionTest {
     }
 
     @Test
-    void anOlderAgentWouldNotPutSuchAVmUnderItsLease() {
-        has(vm("sql:1"));
-
-        assertThat(refused(named("sql:1")).why()).endsWith("its agent is too old for that");
-    }
-
-    @Test
     void theNamesakeOfAClusteredVmGetsANameOfItsOwn() {
         cluster.running(Specs.of("sql1", 2).knownAs("0001", "the definition"), "hv1");
         has(vm("sql1").setNameOnHost("sql1").setHypervisorId("0001").setDefinition("the definition"));

@@ -76,7 +76,7 @@ public final class Discoveries {
         VmId id = known.map(VmSpec::id).orElseGet(() -> freeName(view, vm));
         Optional<String> obstacle = vm.isReplica()
                 ? Optional.of("it is a replica")
-                : known.map(spec -> whyNotTheVm(view, found, spec)).orElseGet(() -> whyNotNew(vm, id));
+                : known.map(spec -> whyNotTheVm(view, found, spec)).orElseGet(() -> whyNotNew(vm));
         return obstacle.map(why -> new Copy(found, id, false, Optional.empty(), why))
                 .orElseGet(() -> withBestProtectionLevel(view, found, id, known));
     }
@@ -89,12 +89,9 @@ public final class Discoveries {
                 : own.qualifiedBy(vm.hypervisorId());
     }
 
-    private static Optional<String> whyNotNew(HostedVm vm, VmId id) {
+    private static Optional<String> whyNotNew(HostedVm vm) {
         if (ScratchNames.isVm(vm.shownName())) {
             return Optional.of("it is the test VM of a test failover");
-        }
-        if (vm.nameOnHost().isEmpty() && !id.value().equals(vm.name())) {
-            return Optional.of("it needs another name in the cluster, and its agent is too old for that");
         }
         return vm.hypervisorId().isEmpty() || vm.traits().isKnown()
                 ? Optional.empty()
