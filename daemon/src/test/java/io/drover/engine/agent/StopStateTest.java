@@ -1,11 +1,7 @@
 package io.drover.engine.agent;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.drover.model.vm.ShutdownProgress;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,27 +21,16 @@ class StopStateTest {
         StopState waiting = asked.answered(PROGRESS, NOW);
         List<StopState> states = List.of(notAsked, asked, waiting, waiting.turnedOff());
 
-        String source = Files.readString(Path.of("src/main/java/io/drover/engine/agent/StopState.java"));
-
-        assertThat(states).hasSameSizeAs(StopState.class.getPermittedSubclasses());
-        assertThat(source.lines().map(line -> line.replaceAll(" +", " ")))
-                .containsSequence(Stream.concat(
-                                Stream.of(" * state asked answered turnedOff mayHaveAccepted saveFailed ordered"),
-                                states.stream().map(StopStateTest::row))
-                        .toList());
-    }
-
-    private static String row(StopState state) {
-        List<String> cells = Stream.of(
-                        state,
+        TransitionTable.isTrue(
+                StopState.class,
+                "asked answered turnedOff mayHaveAccepted saveFailed ordered",
+                states,
+                state -> Stream.of(
                         state.asked(ORDER, NOW),
                         state.answered(PROGRESS, NOW),
                         state.turnedOff(),
                         state.mayHaveAccepted(),
                         state.saveFailed(),
-                        state.ordered(ORDER, NOW))
-                .map(next -> next.getClass().getSimpleName())
-                .toList();
-        return " * " + String.join(" ", cells);
+                        state.ordered(ORDER, NOW)));
     }
 }
