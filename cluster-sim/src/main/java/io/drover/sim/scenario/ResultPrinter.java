@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import tools.jackson.core.JacksonException;
 
 /** Prints scenario results. */
 public final class ResultPrinter {
@@ -36,7 +35,7 @@ public final class ResultPrinter {
      *
      * @return the exit code: 0 if all expectations of all scenarios hold, otherwise 1
      */
-    public int end() throws JacksonException {
+    public int end() {
         long good = results.stream().filter(Result::isGood).count();
         if (format != Format.TABLE) {
             printAll();
@@ -77,7 +76,7 @@ public final class ResultPrinter {
         result.broken().forEach(text -> out.println("  BROKEN: " + text));
     }
 
-    private void printAll() throws JacksonException {
+    private void printAll() {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("scenarios", results.stream().map(ResultPrinter::tree).toList());
         out.println(format.text(tree));

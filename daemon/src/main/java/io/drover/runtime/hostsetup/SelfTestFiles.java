@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,7 +35,7 @@ record SelfTestFiles(Path folder) {
     AssumptionTable writeReport() throws IOException {
         List<AssumptionResult> observations = new ArrayList<>();
         for (String line : Files.exists(results()) ? Files.readAllLines(results()) : List.<String>of()) {
-            observations.add(JSON.readValue(line, AssumptionResult.class));
+            observations.add(observation(line));
         }
         AssumptionTable table = AssumptionTable.of(observations);
         ObjectNode report = JSON.createObjectNode().put("passed", table.passed());
@@ -52,6 +53,14 @@ record SelfTestFiles(Path folder) {
         Files.writeString(folder.resolve("report.json"), report.toPrettyString() + "\n");
         Files.writeString(folder.resolve("report.md"), table.markdown());
         return table;
+    }
+
+    private AssumptionResult observation(String line) throws IOException {
+        try {
+            return JSON.readValue(line, AssumptionResult.class);
+        } catch (JacksonException e) {
+            throw new IOException(results() + " is damaged: " + e.getOriginalMessage(), e);
+        }
     }
 
     private static ObjectNode verdict(AssumptionResult result) {
