@@ -38,8 +38,8 @@
     <record-builder.version>53</record-builder.version>
     <!-- The default test tier, as a JUnit tag expression. PIT reads it too, and would split it at spaces. -->
     <test.tags>smoke|!(extended|search|laboratory|campaign)</test.tags>
-    <!-- The classes named *IT that the gate runs. A step that fails gets a second try on a new cluster. -->
-    <gate.tags>!campaign</gate.tags>
+    <!-- What the gate runs of the classes named *IT. A step that fails gets a second try on a new cluster. -->
+    <gate.tags>!(long|campaign)</gate.tags>
     <failsafe.rerunFailingTestsCount>1</failsafe.rerunFailingTestsCount>
     <!-- What tests log goes to target/surefire-reports, so that the console shows progress and failures. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>

@@ -12,7 +12,9 @@
 
   <properties>
     <test.clusters>2</test.clusters>
-    <!-- How many of the gate's classes run at once: those with a cluster, and one that only computes. -->
+    <!-- The gate keeps one cluster at a time. Two saturate two slow processors, and their health checks then time out. -->
+    <gate.clusters>1</gate.clusters>
+    <!-- How many of the gate's classes run at once: the seeds, one with a cluster, and one that computes or waits. -->
     <gate.classes>3</gate.classes>
     <!-- Simulated histories spread their time over thousands of methods. The optimizing JIT compiler halves it, and
          with these limits it needs seconds instead of minutes. The launcher has the same for "drover-sim fuzz". -->
@@ -196,7 +198,7 @@
                   <groups>${gate.tags}</groups>
                   <summaryFile>${project.build.directory}/surefire-reports/summary.xml</summaryFile>
                   <systemPropertyVariables>
-                    <test.clusters>${test.clusters}</test.clusters>
+                    <gate.clusters>${gate.clusters}</gate.clusters>
                     <junit.jupiter.execution.parallel.config.fixed.parallelism>${gate.classes}</junit.jupiter.execution.parallel.config.fixed.parallelism>
                     <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${gate.classes}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
                   </systemPropertyVariables>

@@ -74,7 +74,7 @@ jobs:
       - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: deploy/test --all
+      - run: deploy/test --all -Dgate.tags='!campaign'
       - run: deploy/test -Dtest.tags='extended&!campaign'
       - if: failure()
         uses: actions/upload-artifact@v7

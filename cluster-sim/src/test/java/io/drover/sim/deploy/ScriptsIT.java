@@ -2,12 +2,10 @@ package io.drover.sim.deploy;
 
 import io.drover.sim.lab.Needs;
 import io.drover.sim.lab.Tool;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Runs the checks of what is not Java: shell scripts, the web UI's JavaScript, PowerShell and the workflows. */
 @Needs(Tool.POWERSHELL)
-@Order(6)
 class ScriptsIT {
 
     @Test

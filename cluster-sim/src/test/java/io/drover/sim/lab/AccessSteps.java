@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who gets in, and what each may do there. */
@@ -87,6 +88,7 @@ interface AccessSteps extends SecuredSteps {
     }
 
     @Test
+    @Tag("long")
     default void aNodeIsRenewedWhileItsVmMigratesAndThenOutlastsTheRevocationOfItsOldCertificate() throws IOException {
         String node1 = " --agents " + secured().address("node1");
         String serial = CertificateLedger.serialOf(

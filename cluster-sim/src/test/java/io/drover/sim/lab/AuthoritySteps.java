@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -23,6 +24,7 @@ interface AuthoritySteps extends SecuredSteps {
     List<String> PRESENT = List.of("node1", "node2");
 
     @Test
+    @Tag("long")
     @Order(CA_IS_REPLACED)
     default void vmsOutlastTheReplacementOfTheCaAndTheOldKeysOpenNothing() throws Exception {
         secured().takeDown(ABSENT);

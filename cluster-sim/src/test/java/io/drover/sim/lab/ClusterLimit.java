@@ -5,11 +5,11 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Makes a test class wait until fewer than {@code test.clusters} others keep a cluster. With more than two on two
- * processors, leases end that should not. Classes without a cluster run beside them.
+ * Makes a test class wait until fewer than {@code gate.clusters} others keep a cluster. Classes without a cluster run
+ * beside them.
  */
 public final class ClusterLimit implements BeforeAllCallback {
-    private static final Semaphore FREE = new Semaphore(Integer.getInteger("test.clusters", 2), true);
+    private static final Semaphore FREE = new Semaphore(Integer.getInteger("gate.clusters", 1), true);
 
     @Override
     public void beforeAll(ExtensionContext context) throws InterruptedException {

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts go for good, until one is left. */
 interface DepartureSteps extends OnJoinedHosts {
     @Test
+    @Tag("long")
     @Order(Journey.LAST)
     default void aRevokedNodeLosesItsLeaseAndItsServer() throws Exception {
         HypervCluster cluster = cluster();
@@ -29,6 +31,7 @@ interface DepartureSteps extends OnJoinedHosts {
     }
 
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 1)
     default void hostsLeaveForGoodAlthoughTheCommandIsInterrupted() throws Exception {
         HypervCluster cluster = cluster();

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** VMs that were in production before Drover come under its care. */
 interface ExistingVmsSteps extends OnJoinedHosts {
     @Test
+    @Tag("long")
     @Order(5)
     default void oneCommandAddsVmsOfAllKindsAndDisturbsNoGuest() throws Exception {
         HypervCluster cluster = cluster();

@@ -14,11 +14,13 @@ import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.ZooKeeperServerMain;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Moves the records to a ZooKeeper that no agent runs, as docs/reference/failures.md says. */
 interface ExternalEnsembleSteps extends OnJoinedHosts {
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 3)
     default void recordsMoveToAnExternalServerWhileAGuestRuns(Clusters clusters) throws Exception {
         HypervCluster cluster = cluster();

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One ZooKeeper server fails on a node that is otherwise well. These steps pass the time of the long lease before. */
 interface FailingServerSteps extends OnJoinedHosts {
     @Test
+    @Tag("long")
     @Order(3)
     default void aServerWithADamagedLogCopiesWhatItLostAndVotesAgain() throws Exception {
         EmbeddedZooKeeper server = hosts().server("node3");

@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cause of a failure reaches the administrator, although Hyper-V names it last or not at all. */
 interface HostErrorSteps extends ReplicaPairSteps {
     @Test
+    @Tag("long")
     @Order(WITH_MORE_VMS + 10)
     default void theCommandAndTheWebUiNameTheCauseOfAFailedStartAndMigration() throws Exception {
         String ofStart = "No right to read data.vhdx (0x80070005)";
@@ -54,6 +56,7 @@ interface HostErrorSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(WITH_MORE_VMS + 11)
     default void aVmWhoseConfigurationIsLostIsNotRestartedUntilItIsBack() throws Exception {
         cluster().add("bare", "node1", "");
@@ -79,6 +82,7 @@ interface HostErrorSteps extends ReplicaPairSteps {
 
     /** Both hosts fail together, so that their health checks only warn, and no VM is evacuated. */
     @Test
+    @Tag("long")
     @Order(WITH_MORE_VMS + 12)
     default void theStatusSaysWhyHypervDoesNotAnswerAndNoVmRestarts() throws Exception {
         cluster().add("steady", "node1", "");

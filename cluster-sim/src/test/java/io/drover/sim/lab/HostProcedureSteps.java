@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ interface HostProcedureSteps extends OnJoinedHosts {
     }
 
     @Test
+    @Tag("long")
     @Order(PROCEDURES)
     default void aTestFailoverPassesAndLeavesNothingBehind() throws Exception {
         List<Long> restarts = List.of(restarts(DB), restarts(WEB));
@@ -81,6 +83,7 @@ interface HostProcedureSteps extends OnJoinedHosts {
     }
 
     @Test
+    @Tag("long")
     @Order(PROCEDURES)
     default void bmcsAreSetUpAndOneCutsThePowerOfADrainedHost(Clusters clusters, @TempDir Path folder)
             throws Exception {

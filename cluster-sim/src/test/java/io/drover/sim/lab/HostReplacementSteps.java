@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A host with VMs that cannot fail over dies, and is replaced from the web UI. These steps also take the manual's screenshots. */
@@ -17,6 +18,7 @@ interface HostReplacementSteps extends SecuredSteps {
     List<String> ADDED = List.of("web", "cad", "archive", "sql01", "dc02", "mail");
 
     @Test
+    @Tag("long")
     @Order(VMS_ARE_ADDED)
     default void vmsAreAddedInTheWebUiWhichNamesThoseThatCannotLeaveTheirHost() throws Exception {
         browser(createVms())
@@ -27,6 +29,7 @@ interface HostReplacementSteps extends SecuredSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(HOST_IS_REPLACED)
     default void aDeadHostIsReplacedInTheWebUiAndTheNewOneJoinsByItsToken() throws Exception {
         if (cluster().field("cad", "node").isEmpty()) {

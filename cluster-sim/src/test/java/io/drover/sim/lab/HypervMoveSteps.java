@@ -2,6 +2,7 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** VMs leave healthy hosts. */
@@ -29,6 +30,7 @@ interface HypervMoveSteps {
     }
 
     @Test
+    @Tag("long")
     default void aVmMovesBySavingByARestartAndWhileItIsOff() throws Exception {
         site().add("moved", "node1", "");
 
@@ -63,6 +65,7 @@ interface HypervMoveSteps {
     }
 
     @Test
+    @Tag("long")
     default void aRollingUpdateRebootsAHostAndBringsItsVmBack() throws Exception {
         String node = SambaSite.UPDATED;
         site().add("patched", node, "");

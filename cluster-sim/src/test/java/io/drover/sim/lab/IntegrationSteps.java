@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +19,7 @@ interface IntegrationSteps extends SecuredSteps {
     String MARKER = FakeRedfish.PASSWORD.substring(0, 9);
 
     @Test
+    @Tag("long")
     default void bmcsAndEmailAreSetUpInTheWebUi() throws IOException, InterruptedException {
         MailServer mail = secured().mail();
         mail.clear();
@@ -60,6 +62,7 @@ interface IntegrationSteps extends SecuredSteps {
     }
 
     @Test
+    @Tag("long")
     default void aBackupRestoresABmcToANodeThatHasLostItsKeys() throws IOException {
         Path backup = secured().file("bmc.backup");
         Path keys = secured().keysOf("node2").secretKeys();

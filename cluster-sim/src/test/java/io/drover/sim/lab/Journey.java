@@ -11,11 +11,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks a test class that keeps one cluster of real agents for all its steps. Its {@code @BeforeAll} method starts the
- * cluster from a {@link Clusters} parameter. JUnit takes classes from both ends of their {@code @Order}, so the shortest
- * are in the middle, and no long one runs alone at the end.
+ * cluster from a {@link Clusters} parameter. JUnit takes classes from both ends of their {@code @Order}, so the
+ * classes without a cluster, which have none, run beside the first journeys.
  *
  * <p>Each step must be able to run alone, because a failed step is tried again on a new cluster. A step that cannot be
- * undone gets an {@code @Order} above the default, and so goes last.
+ * undone gets an {@code @Order} above the default, and so goes last. A step that takes long, and is not the journey's
+ * first proof of its subject, has the tag {@code long}: a release needs it, but the gate has no time for it.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

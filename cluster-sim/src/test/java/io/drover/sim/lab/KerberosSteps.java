@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts are isolated or boot while no domain controller answers. */
@@ -25,6 +26,7 @@ interface KerberosSteps {
 
     /** The agent is frozen at first, so the watchdog process has to pause the guest with its own ticket. */
     @Test
+    @Tag("long")
     default void anIsolatedHostPausesAndSavesItsGuestWhichThenContinues() throws Exception {
         site().add("isolated", "node1", "");
         // Otherwise another host might take the VM before its owner is heard again.
@@ -45,6 +47,7 @@ interface KerberosSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(Journey.LAST)
     default void aColdStartWaitsForALateKdc() throws Exception {
         site().add("cold", "node1", "");
@@ -75,6 +78,7 @@ interface KerberosSteps {
 
     /** Without a ticket the watchdog process can only end the worker process, and a new one has never seen the guest. */
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 1)
     default void anIsolatedHostWithoutTicketsEndsTheWorkerProcess() throws Exception {
         site().domain().issueTicketsFor(Duration.ofSeconds(15));

@@ -1,6 +1,7 @@
 package io.drover.sim.lab;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Logins to the web UI, in a real browser. */
@@ -15,6 +16,7 @@ interface LoginSteps extends SecuredSteps {
 
     /** These share one Samba domain controller, which takes long to set up. */
     @Test
+    @Tag("long")
     default void accountsOfADomainGetTheRolesOfTheirGroups() throws IOException, InterruptedException {
         Browser.of(cluster(), "login.test.js")
                 .passes(

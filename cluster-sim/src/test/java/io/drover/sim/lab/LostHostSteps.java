@@ -8,6 +8,7 @@ import io.drover.sim.lab.HostLoss.Stage;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -119,6 +120,7 @@ interface LostHostSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 6)
     default void theOldHostReturnsAndItsCopiesStayAsItLeftThem() throws Exception {
         loss().reach(Stage.HOST_BACK);
@@ -146,6 +148,7 @@ interface LostHostSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 7)
     default void theWebUiTellsOfTheRecoveryAndHasTheScriptsOfTheReversal() throws Exception {
         loss().reach(Stage.HOST_BACK);
@@ -158,6 +161,7 @@ interface LostHostSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 8)
     default void afterTheReversalOneCommandReturnsTheVms() throws Exception {
         loss().reach(Stage.REVERSED);
@@ -172,6 +176,7 @@ interface LostHostSteps extends ReplicaPairSteps {
 
     /** A host that shuts down hands its vote over, so the other keeps quorum, as it would with a witness. */
     @Test
+    @Tag("long")
     @Order(WITH_MORE_VMS + 100)
     default void theWebUiRecoversTheVmOfAHostOnceItIsConfirmedOff() throws Exception {
         loss().end();

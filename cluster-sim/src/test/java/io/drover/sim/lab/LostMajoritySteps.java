@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Most hosts go, at once or in turn. Outages that no coordinator has seen appear in {@code drover uptime} afterwards. */
@@ -18,6 +19,7 @@ interface LostMajoritySteps extends OnJoinedHosts {
     double TOLERANCE_SECONDS = 10;
 
     @Test
+    @Tag("long")
     @Order(9)
     default void theLastHostIsForcedToGoOnAndTheOthersFollowIt() throws Exception {
         HypervCluster cluster = cluster();
@@ -54,6 +56,7 @@ interface LostMajoritySteps extends OnJoinedHosts {
     }
 
     @Test
+    @Tag("long")
     @Order(8)
     default void hostsShutDownInTurnWithoutAPauseAndTheLastStartsAlone() throws Exception {
         HypervCluster cluster = cluster();

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.ObjectMapper;
 
@@ -89,6 +90,7 @@ interface MonitoringSteps extends SecuredSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(QUORUM_IS_LOST)
     default void anAgentWithoutZooKeeperReportsTheOutageAndRepeatsNothing() throws IOException {
         List<String> nodes = secured()

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 interface PlannedFailoverSteps extends ReplicaPairSteps {
     /** Goes first, because it needs hosts that have not passed the test of a planned failover. */
     @Test
+    @Tag("long")
     @Order(1)
     default void theWebUiDrainsAHostByPlannedFailoversAndFailsBack() throws Exception {
         pair().awaitProtected();
@@ -51,6 +53,7 @@ interface PlannedFailoverSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     default void aRollingUpdateRebootsAHostAndSavesTheVmThatMayNotFailOver() throws Exception {
         allowPlannedFailoversExceptOfApp();
         List<String> moved = List.of("dc", "sql");

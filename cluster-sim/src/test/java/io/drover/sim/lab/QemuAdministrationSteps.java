@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an administrator decides with the command, and the agents carry out. */
@@ -124,6 +125,7 @@ interface QemuAdministrationSteps extends QemuSteps {
 
     /** It goes last, because the cluster would miss the witness until its lease had ended. */
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 3)
     default void aWitnessIsShownAsOneAndIsGivenNothing() throws IOException {
         Path config = QemuStranger.witness(lab(), "witness");

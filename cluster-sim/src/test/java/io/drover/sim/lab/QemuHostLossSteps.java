@@ -10,6 +10,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -96,6 +97,7 @@ interface QemuHostLossSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 2)
     default void theHostReturnsAndTheOutageIsStillKnownAfterAllAgentsHaveRestarted() {
         QemuHostLoss loss = cluster().loss();

@@ -18,6 +18,7 @@ import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmState;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Agents, ZooKeeper or a network go away while the leases are still renewed. No guest notices. */
@@ -74,6 +75,7 @@ interface QemuKeptLeaseSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     default void leasesAreRenewedWithoutZooKeeperEvenIfAnAgentRestarts() {
         LabNode node = cluster().coordinator();
         int logged = node.watchdogLog().length();
@@ -99,6 +101,7 @@ interface QemuKeptLeaseSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     default void aNodeThatIsFencedDuringAMigrationRejoinsInTheSameProcess() {
         LabNode node = cluster().others().getFirst();
         ProcessHandle server = node.zookeeper().orElseThrow();

@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts are emptied because they are unhealthy, shut down or updated. */
 interface QemuMaintenanceSteps extends QemuSteps {
 
     @Test
+    @Tag("long")
     default void aCriticalProbeEvacuatesItsNodeUntilItHasRecovered() {
         lab().node("node2").setProbe("2", "fan 3 has stopped");
 
@@ -39,6 +41,7 @@ interface QemuMaintenanceSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     default void aGuestLeavesAHostThatShutsDownAndReturnsAfterTheReboot() throws IOException {
         LabNode host = cluster().others().getLast();
 
@@ -64,6 +67,7 @@ interface QemuMaintenanceSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     default void aShutdownGoesOnAfterItsLimitWhileNobodyCanEmptyTheHost() {
         LabNode host = lab().node("node2");
         Signals.send("STOP", cluster().servers());
@@ -77,6 +81,7 @@ interface QemuMaintenanceSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     default void aRollingUpdateOutlivesTheCoordinatorAndIsPausedAndResumed() throws IOException {
         LabNode first = cluster().coordinator();
         LabNode second = cluster().others().getFirst();

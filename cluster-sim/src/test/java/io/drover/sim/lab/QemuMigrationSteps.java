@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.OperationState;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Guests move live, and count on whatever disturbs the move. */
@@ -37,6 +38,7 @@ interface QemuMigrationSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     default void aDrainOutlivesTheCoordinatorAndTheZooKeeperLeader() {
         LabNode coordinator = cluster().coordinator();
         LabNode source = cluster().others().getFirst();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tests of {@code page.test.js}. They go first, because they expect a history without failures. */
@@ -33,6 +34,7 @@ interface QemuWebUiSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(3)
     default void theWebUiChangesSettingsAndShowsTheirHistory() throws Exception {
         browser()
@@ -45,6 +47,7 @@ interface QemuWebUiSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(4)
     default void theWebUiAdministersVms() throws Exception {
         browser()
@@ -56,6 +59,7 @@ interface QemuWebUiSteps extends QemuSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(5)
     default void theWebUiPlansAndRunsRollingUpdates() throws Exception {
         // With these files, the update command of node2 ends at once, and needs no reboot.

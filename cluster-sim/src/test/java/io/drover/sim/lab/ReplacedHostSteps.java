@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,6 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A dead host is replaced by one of the same name. Events and incidents outlast the host that recorded them. */
 interface ReplacedHostSteps extends OnJoinedHosts {
     @Test
+    @Tag("long")
     @Order(7)
     default void theDeadCoordinatorIsReplacedAndItsHistoryStays() throws Exception {
         HypervCluster cluster = cluster();

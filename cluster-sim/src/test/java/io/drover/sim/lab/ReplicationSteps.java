@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a pair says of its replicas, and how it tests them. */
@@ -48,6 +49,7 @@ interface ReplicationSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(WITH_MORE_VMS)
     default void anOverdueReplicaIsAProblemUntilReplicationResumes() throws Exception {
         pair().createReplicated("files", "node1");

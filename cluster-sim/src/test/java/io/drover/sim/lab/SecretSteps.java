@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An agent's configuration has secrets, and programs that repeat them. Secrets have HIDDEN in them, other text MARKED. */
 interface SecretSteps extends SecuredSteps {
     @Test
+    @Tag("long")
     @Order(HEALTH_CHECK_FAILS)
     default void noOutputHasASecretOfTheConfigurationAndTheRecordingHasNoFreeText() throws Exception {
         secured().add("MARKED-vm", "node1");

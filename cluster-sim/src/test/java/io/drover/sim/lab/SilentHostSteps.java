@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.ObjectMapper;
 
@@ -24,6 +25,7 @@ interface SilentHostSteps {
     HypervCluster cluster();
 
     @Test
+    @Tag("long")
     default void theWatchdogProcessKeepsTheLeaseOfAHungCoordinatorAndEndsIt() throws Exception {
         String node = coordinator();
         site().add("kept", node, "");
@@ -46,6 +48,7 @@ interface SilentHostSteps {
 
     /** The server keeps the handles of the host, so no other host can start the VM. */
     @Test
+    @Tag("long")
     default void aHangingShareRestartsNothing() throws Exception {
         site().set("health.storageWait", "3s");
         site().add("stalled", "node1", "");

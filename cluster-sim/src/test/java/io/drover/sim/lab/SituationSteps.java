@@ -1,6 +1,7 @@
 package io.drover.sim.lab;
 
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an administrator reads in the web UI in everyday situations, with a mixed estate. */
@@ -10,6 +11,7 @@ interface SituationSteps {
     HypervCluster cluster();
 
     @Test
+    @Tag("long")
     @Order(1)
     default void anEstateIsAddedInTheBrowser() throws Exception {
         browser()
@@ -20,6 +22,7 @@ interface SituationSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(2)
     default void aFailedDrainAndAHardwareFaultAreOneLineEach() throws Exception {
         site().repairBy(() -> {
@@ -30,6 +33,7 @@ interface SituationSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(3)
     default void aDeadHostIsOneProblemAndItsReturnIsNone() throws Exception {
         site().set("failover.closeHandles", "false");
@@ -41,6 +45,7 @@ interface SituationSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(4)
     default void aPromotedReplicaIsAConflictUntilAButtonKeepsIt() throws Exception {
         browser()

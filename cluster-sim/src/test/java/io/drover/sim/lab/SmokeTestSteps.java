@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.ObjectMapper;
@@ -18,6 +19,7 @@ interface SmokeTestSteps extends ReplicaPairSteps {
 
     /** The agent stays behind the proxy, which lasts as long as the cluster. */
     @Test
+    @Tag("long")
     @Order(WITH_MORE_VMS + 20)
     default void theSmokeTestQueriesEveryClassThatAnIdleAgentDoes(@TempDir Path folder) throws Exception {
         Path config = cluster().configOf("node1");

@@ -24,7 +24,7 @@ public enum Tool {
     POWERSHELL("pwsh"),
     PROMETHEUS("prometheus"),
     PACKAGING("mvn", "objcopy", "dpkg-deb", "rpmbuild", "go-md2man"),
-    CLEAN_ROOTS("mmdebstrap", "systemd-nspawn", "mke2fs");
+    CLEAN_ROOTS("mmdebstrap");
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of
     private final List<String> programs;

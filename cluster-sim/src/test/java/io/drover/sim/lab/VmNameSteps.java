@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** VMs are seen, added and followed whatever Hyper-V calls them. These VMs are on the share. */
 interface VmNameSteps extends ReplicaPairSteps {
     @Test
+    @Tag("long")
     @Order(WITH_MORE_VMS + 1)
     default void vmsWithOddNamesAreAddedMigratedAndRestarted() throws Exception {
         List<String> odd = List.of(".NET Build", "Dev/Test", "Is it? ", "\ud83d\ude80 launch");
@@ -42,6 +44,7 @@ interface VmNameSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(WITH_MORE_VMS + 2)
     default void vmsOfOneNameAreToldApart() throws Exception {
         createAs("first", "twin", "node2");
@@ -66,6 +69,7 @@ interface VmNameSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(WITH_MORE_VMS + 3)
     default void aVmThatSomebodyRenamesAndMovesIsFollowed() throws Exception {
         cluster().add("wanderer", "node2", "");

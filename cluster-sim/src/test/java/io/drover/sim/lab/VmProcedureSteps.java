@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An administrator adds and rescues VMs with the manual's commands. */
@@ -28,6 +29,7 @@ interface VmProcedureSteps extends OnJoinedHosts {
     }
 
     @Test
+    @Tag("long")
     @Order(PROCEDURES)
     default void aPromotedReplicaIsKept() throws Exception {
         cluster().add("wiki", "node1", "");
@@ -49,6 +51,7 @@ interface VmProcedureSteps extends OnJoinedHosts {
     }
 
     @Test
+    @Tag("long")
     @Order(PROCEDURES)
     default void aHostIsConfirmedOffAndItsVmIsLaterRestoredFromABackup() throws Exception {
         failOverFromNode3("files");
@@ -75,6 +78,7 @@ interface VmProcedureSteps extends OnJoinedHosts {
 
     /** It follows all other failovers, because the hosts import VMs in their existing folders from then on. */
     @Test
+    @Tag("long")
     @Order(PROCEDURES + 1)
     default void aVmThatCannotStartFromItsNewFolderIsRepaired() throws Exception {
         String misbehaviour = "misbehave?name=guest-state-keeps-path";

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The agents report what goes wrong in their Windows cluster, even if one of the two has died. */
@@ -19,6 +20,7 @@ interface WindowsFaultSteps {
 
     /** One step has all faults, because a problem needs two readings. */
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 1)
     default void theAgentsInspectAndTheWebUiJudgeFaultsAlike() throws Exception {
         InspectVerdicts verdicts = new InspectVerdicts(cluster(), nodes().folder());

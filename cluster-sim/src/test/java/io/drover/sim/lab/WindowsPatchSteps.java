@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,6 +53,7 @@ interface WindowsPatchSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(11)
     default void aPatchThatBreaksMigrationsReachesOneHostAndSendsOneMessage() throws Exception {
         String cause = "no VM could migrate back";
@@ -63,6 +65,7 @@ interface WindowsPatchSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(12)
     default void aPatchThatBreaksStartsReachesOneHost() throws Exception {
         whileBroken(
@@ -72,6 +75,7 @@ interface WindowsPatchSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(13)
     default void aPatchThatWindowsTakesBackReachesOneHost() throws Exception {
         Map<String, Long> restarts = patchFirstHost();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,7 @@ class PlantedMistakesIT {
     }
 
     @Test
+    @Tag("long")
     void aSearchFindsAndShrinksAHistory() {
         HistorySearch search = searchFor(mistakes.stream()
                 .filter(each -> each.mistake().equals("a suspected node is recorded as fenced"))
