@@ -120,9 +120,9 @@ class ArchitectureTest {
                 imports("hypervisor", "model.."),
                 imports("witness..", "hypervisor", "model.."),
                 imports("qemu..", "platform.supervision", "tls", "platform.files", "hypervisor", "model..", "config"),
-                imports("trial", "client", "shell", "platform..", "tls", "config", "model..", "proto.."),
-                imports("trial.guest", "model.."),
-                imports("trial.simulated..", "hypervisor", "model..", "config"),
+                imports("local", "client", "shell", "platform..", "tls", "config", "model..", "proto.."),
+                imports("local.guest", "model.."),
+                imports("local.simulated..", "hypervisor", "model..", "config"),
                 imports("shell", "platform..", "config", "model..", "proto.."),
                 imports("client", "shell", "platform..", "tls", "config", "model..", "proto.."),
                 imports("hyperv..", "platform.files", "platform.remote", "hypervisor", "model..", "config", "tls"),
@@ -191,7 +191,7 @@ class ArchitectureTest {
                         "cli..",
                         "client",
                         "shell",
-                        "trial",
+                        "local",
                         "engine.update",
                         "tls",
                         "config",
@@ -248,7 +248,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        inDrover("cli.."), inDrover("shell"), inDrover("trial"), inDrover("platform.supervision"))
+                        inDrover("cli.."), inDrover("shell"), inDrover("local"), inDrover("platform.supervision"))
                 .should()
                 .callConstructor(ProcessBuilder.class, List.class)
                 .orShould()

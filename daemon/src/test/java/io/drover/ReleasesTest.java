@@ -41,11 +41,11 @@ import io.drover.proto.v1.LoadPoint;
 import io.drover.proto.v1.LoadSample;
 import io.drover.proto.v1.NodeRecord;
 import io.drover.proto.v1.OperationRecord;
+import io.drover.proto.v1.StoredShift;
 import io.drover.proto.v1.VmRecord;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VoterMemoryFile;
 import io.drover.proto.v1.VoterSetRecord;
-import io.drover.proto.v1.Watch;
 import io.drover.qemu.files.GuestFolder;
 import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.zookeeper.PathLayout;
@@ -282,7 +282,7 @@ class ReleasesTest {
             long stored = filesIn(uptime).stream()
                     .filter(file -> file.toString().endsWith(".watch"))
                     .count();
-            List<Watch> watches = StoredShifts.in(uptime, Instant.parse("2027-02-01T00:00:00Z"));
+            List<StoredShift> watches = StoredShifts.in(uptime, Instant.parse("2027-02-01T00:00:00Z"));
             assertThat(watches)
                     .hasSize((int) stored)
                     .allMatch(watch -> watch.getUnknownFields().asMap().isEmpty());

@@ -11,7 +11,7 @@ import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HostObservation;
 import io.drover.model.report.ObservationOrder;
 import io.drover.model.report.ObserverReport;
-import io.drover.model.report.ProbeTrial;
+import io.drover.model.report.PracticeProbe;
 import io.drover.proto.v1.ReportResponse;
 import java.util.HashMap;
 import java.util.List;
@@ -83,18 +83,18 @@ final class FencingCodec {
                 message.getWantedList().stream().map(VmId::new).collect(Collectors.toSet()));
     }
 
-    static io.drover.proto.v1.ProbeTrial toProto(ProbeTrial trial) {
-        return io.drover.proto.v1.ProbeTrial.newBuilder()
-                .setNode(trial.node().value())
-                .addAllEndpoints(NodeCodec.toProto(trial.endpoints()))
+    static io.drover.proto.v1.PracticeProbe toProto(PracticeProbe probe) {
+        return io.drover.proto.v1.PracticeProbe.newBuilder()
+                .setNode(probe.node().value())
+                .addAllEndpoints(NodeCodec.toProto(probe.endpoints()))
                 .build();
     }
 
-    static Optional<ProbeTrial> trial(ReportResponse message) {
-        return Optional.of(message.getProbeTrial())
-                .filter(_ -> message.hasProbeTrial())
-                .map(trial ->
-                        new ProbeTrial(new NodeId(trial.getNode()), NodeCodec.fromProto(trial.getEndpointsList())));
+    static Optional<PracticeProbe> practiceProbe(ReportResponse message) {
+        return Optional.of(message.getPracticeProbe())
+                .filter(_ -> message.hasPracticeProbe())
+                .map(probe ->
+                        new PracticeProbe(new NodeId(probe.getNode()), NodeCodec.fromProto(probe.getEndpointsList())));
     }
 
     static void add(ClosingOrder order, ReportResponse.Builder message) {

@@ -58,7 +58,7 @@ public final class ReportCodec {
         }
         orders.roles().forEach(order -> message.addRoleOrders(WindowsCodec.toProto(order)));
         orders.power().forEach(order -> message.addPowerOrders(RolePowerCodec.toProto(order)));
-        orders.trial().map(FencingCodec::toProto).ifPresent(message::setProbeTrial);
+        orders.practiceProbe().map(FencingCodec::toProto).ifPresent(message::setPracticeProbe);
         orders.shares()
                 .forEach((share, disks) ->
                         message.addShareSamplesBuilder().setShare(share).addAllDisks(disks));
@@ -111,7 +111,7 @@ public final class ReportCodec {
                 response.getReplicaOrdersList().stream()
                         .flatMap(order -> ReplicationCodec.fromProto(order).stream())
                         .toList(),
-                FencingCodec.trial(response));
+                FencingCodec.practiceProbe(response));
     }
 
     private static Cancellation toProto(CancelOrder order) {

@@ -24,24 +24,24 @@ import java.util.stream.Collectors;
 public final class HistoryCodec {
     private HistoryCodec() {}
 
-    public static io.drover.proto.v1.Watch toProto(Shift watch) {
-        io.drover.proto.v1.Watch.Builder message = io.drover.proto.v1.Watch.newBuilder()
-                .setSince(Times.toProto(watch.since()))
-                .setUntil(Times.toProto(watch.until()))
-                .setConfirmedUntil(Times.toProto(watch.confirmedUntil()))
-                .setTracksRemovals(watch.tracksRemovals())
-                .addAllLapses(watch.lapses().stream().map(HistoryCodec::toProto).toList())
-                .addAllRuns(runs(watch.logged()))
-                .addAllLosses(losses(watch.logged()))
+    public static io.drover.proto.v1.StoredShift toProto(Shift shift) {
+        io.drover.proto.v1.StoredShift.Builder message = io.drover.proto.v1.StoredShift.newBuilder()
+                .setSince(Times.toProto(shift.since()))
+                .setUntil(Times.toProto(shift.until()))
+                .setConfirmedUntil(Times.toProto(shift.confirmedUntil()))
+                .setTracksRemovals(shift.tracksRemovals())
+                .addAllLapses(shift.lapses().stream().map(HistoryCodec::toProto).toList())
+                .addAllRuns(runs(shift.logged()))
+                .addAllLosses(losses(shift.logged()))
                 .addAllFailovers(
-                        watch.failovers().stream().map(HistoryCodec::toProto).toList());
-        watch.members().ifPresent(vms -> message.setMembers(VmNames.newBuilder().addAllVms(vms)));
-        watch.added().forEach((vm, at) -> message.putAdded(vm, Times.toProto(at)));
-        watch.removed().forEach((vm, at) -> message.putRemoved(vm, Times.toProto(at)));
+                        shift.failovers().stream().map(HistoryCodec::toProto).toList());
+        shift.members().ifPresent(vms -> message.setMembers(VmNames.newBuilder().addAllVms(vms)));
+        shift.added().forEach((vm, at) -> message.putAdded(vm, Times.toProto(at)));
+        shift.removed().forEach((vm, at) -> message.putRemoved(vm, Times.toProto(at)));
         return message.build();
     }
 
-    public static Shift fromProto(io.drover.proto.v1.Watch message) {
+    public static Shift fromProto(io.drover.proto.v1.StoredShift message) {
         Instant until = Times.fromProto(message.getUntil());
         return new Shift(
                 Times.fromProto(message.getSince()),

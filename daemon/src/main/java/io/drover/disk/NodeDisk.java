@@ -25,11 +25,8 @@ public final class NodeDisk implements Disk, AutoCloseable {
     private final ClusteredFile clustered;
     private final WindowsCallsFile windowsCalls;
     private final UnansweredCalls unansweredCalls;
-    private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "drover-disk");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService writer = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("drover-disk").daemon().factory());
 
     private volatile Optional<ProtectedGuests> guests;
     private volatile boolean isListBehind;

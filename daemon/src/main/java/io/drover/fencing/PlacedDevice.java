@@ -38,11 +38,12 @@ final class PlacedDevice implements AutoCloseable {
         this.level = level;
         this.timeout = timeout;
         line = new ThreadPoolExecutor(
-                1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), work -> {
-                    Thread thread = new Thread(work, "fencing " + device.name());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                1,
+                1,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(WAITING_MAX),
+                Thread.ofPlatform().name("fencing " + device.name()).daemon().factory());
         line.allowCoreThreadTimeOut(true);
     }
 

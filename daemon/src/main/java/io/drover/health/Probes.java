@@ -12,7 +12,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,13 +120,8 @@ public final class Probes implements AutoCloseable {
         };
     }
 
+    /** Returns a factory of daemon threads, because a check that hangs for good must not keep the process from exiting. */
     private static ThreadFactory threads(String name) {
-        AtomicInteger number = new AtomicInteger();
-        return task -> {
-            Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
-            // A permanently hung check must not keep the process from exiting.
-            thread.setDaemon(true);
-            return thread;
-        };
+        return Thread.ofPlatform().name(name + "-", 1).daemon().factory();
     }
 }

@@ -6,7 +6,7 @@ import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HostObservation;
 import io.drover.model.report.ObservationOrder;
 import io.drover.model.report.ObserverReport;
-import io.drover.model.report.ProbeTrial;
+import io.drover.model.report.PracticeProbe;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.vm.VmSpec;
 import io.drover.node.port.HostProbes;
@@ -47,7 +47,7 @@ final class HostObserver {
     private final Runnable changed;
     private final Map<NodeId, Target> targets = new TreeMap<>();
     private final DiskUseChecks disks;
-    private final PracticeProbes trials;
+    private final PracticeProbes practice;
     private Map<NodeId, HostObservation> announced = Map.of();
     private Loop.@Nullable Repeated ticking;
 
@@ -59,11 +59,11 @@ final class HostObserver {
         this.terms = terms;
         this.changed = changed;
         this.disks = new DiskUseChecks(loop, probes);
-        this.trials = new PracticeProbes(loop, probes);
+        this.practice = new PracticeProbes(loop, probes);
     }
 
-    void offer(ProbeTrial trial) {
-        trials.offer(trial);
+    void offer(PracticeProbe probe) {
+        practice.offer(probe);
     }
 
     /** Replaces the earlier orders. A host that is no longer named is soon forgotten. */
@@ -105,7 +105,7 @@ final class HostObserver {
     }
 
     ObserverReport report() {
-        return new ObserverReport(probes.ownEndpoints(), observations(), trials.answered(), trials.unanswered());
+        return new ObserverReport(probes.ownEndpoints(), observations(), practice.answered(), practice.unanswered());
     }
 
     private Map<NodeId, HostObservation> observations() {

@@ -338,15 +338,15 @@ public final class Node {
     /** Stands for election, and replaces a coordinator that falls silent. */
     private void campaign() {
         seat.campaign(ports.coordination().election());
-        SilentCoordinator watch = new SilentCoordinator(
+        SilentCoordinator silence = new SilentCoordinator(
                 self.id(),
                 loop,
                 lease,
                 neighbours,
                 seat,
                 () -> moveHost.settings().failover().suspectAfter());
-        reporting.onAnswer(watch::answered);
-        watch.start();
+        reporting.onAnswer(silence::answered);
+        silence.start();
     }
 
     /** Withdraws from the election, because a non-member must not decide for the cluster. */

@@ -2,7 +2,7 @@ package io.drover.node;
 
 import io.drover.model.NodeId;
 import io.drover.model.node.HostEndpoint;
-import io.drover.model.report.ProbeTrial;
+import io.drover.model.report.PracticeProbe;
 import io.drover.node.port.HostProbes;
 import io.drover.node.port.Loop;
 import java.time.Duration;
@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Probes running hosts now and then, so that a firewall in the way is known before it matters. A trial asks one endpoint
+ * Probes running hosts now and then, so that a firewall in the way is known before it matters. A probe asks one endpoint
  * after the other, and ends at the first answer. Runs on the node's loop.
  */
 final class PracticeProbes {
     private static final Duration AFTER_ANSWER = Duration.ofMinutes(1);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
-    /** Leaves time for a trial in which each of many endpoints times out. */
+    /** Leaves time for a probe in which each of many endpoints times out. */
     private static final Duration IN_A_ROW = Duration.ofMinutes(5);
 
     /** A blocked probe holds one of the threads that the probes of a silent host need. */
@@ -41,11 +41,11 @@ final class PracticeProbes {
         this.probes = probes;
     }
 
-    /** Begins a trial if the host's last one is long enough ago. */
-    void offer(ProbeTrial trial) {
-        boolean isDue = !loop.instant().isBefore(dueAt.getOrDefault(trial.node(), Instant.MIN));
-        if (isDue && running.size() < RUNNING_MAX && running.add(trial.node())) {
-            ask(trial.node(), trial.endpoints());
+    /** Begins a probe if the host's last one is long enough ago. */
+    void offer(PracticeProbe probe) {
+        boolean isDue = !loop.instant().isBefore(dueAt.getOrDefault(probe.node(), Instant.MIN));
+        if (isDue && running.size() < RUNNING_MAX && running.add(probe.node())) {
+            ask(probe.node(), probe.endpoints());
         }
     }
 
@@ -81,12 +81,12 @@ final class PracticeProbes {
         }
     }
 
-    /** Returns the hosts that have answered, and have not failed two trials since. */
+    /** Returns the hosts that have answered, and have not failed two probes since. */
     Set<NodeId> answered() {
         return answered;
     }
 
-    /** Returns the hosts whose last two trials got no answer. */
+    /** Returns the hosts whose last two probes got no answer. */
     Set<NodeId> unanswered() {
         return unanswered;
     }

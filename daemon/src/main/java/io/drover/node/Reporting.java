@@ -306,7 +306,7 @@ final class Reporting {
     private void obey(NodeOrders orders) {
         answered.run();
         observer.obey(orders.observations());
-        orders.trial().ifPresent(observer::offer);
+        orders.practiceProbe().ifPresent(observer::offer);
         shares.check(orders.shares(), orders.disks());
         storage.ifPresent(inspections -> inspections.refresh(orders.shares().keySet()));
         windows.ifPresent(node -> node.orderIs(orders.windows()));

@@ -72,9 +72,9 @@ record BackgroundJobs(AgentBasics agent, LeaseWiring lease, NodeWiring host, Api
 
     /** Starts the jobs that need a running node. */
     void startUpkeep() {
-        BlockedLoopAlarm watch =
+        BlockedLoopAlarm alarm =
                 new BlockedLoopAlarm(host.loop()::sinceLastTurn, agent.data().path(), AgentProcess::abort);
-        agent.newLoop("loop watch", "drover-loop-watch").every(BlockedLoopAlarm.POLL_EVERY, watch::poll);
+        agent.newLoop("loop alarm", "drover-loop-alarm").every(BlockedLoopAlarm.POLL_EVERY, alarm::poll);
         if (host.hypervisor() instanceof QemuHypervisor qemu) {
             LongSupplier membership = () -> node().isMember() ? node().incarnation() : 0;
             DiskSweeper sweeper = new DiskSweeper(

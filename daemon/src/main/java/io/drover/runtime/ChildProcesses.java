@@ -67,11 +67,8 @@ final class ChildProcesses {
 
     /** Its thread also keeps the logs from growing without limit. */
     private static ScheduledExecutorService openExecutor(AgentBasics agent, Hypervisor hypervisor) {
-        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "drover-supervisor");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().name("drover-supervisor").daemon().factory());
         agent.closing().add("supervisor thread", executor::shutdownNow);
         var unusedRotation = LogFile.namedIn(System.getenv()).map(log -> new LogFile(log).keepLimited(executor));
         if (hypervisor instanceof QemuHypervisor qemu) {

@@ -43,11 +43,8 @@ final class DiskSweeper implements AutoCloseable {
     private final LongSupplier membership;
     private final BiFunction<VmSpec, NodeId, Certainty> readsDisks;
     private final BiFunction<VmSpec, String, Certainty> isNeededByOthers;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread sweeper = new Thread(task, "drover-disk-sweeper");
-        sweeper.setDaemon(true);
-        return sweeper;
-    });
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("drover-disk-sweeper").daemon().factory());
     /** By the paths of their leftovers. */
     private final Map<List<String>, Failure> failures = new HashMap<>();
 

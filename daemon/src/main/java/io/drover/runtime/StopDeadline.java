@@ -23,9 +23,7 @@ final class StopDeadline {
     /** Runs a stop on the calling thread. */
     void enforce(Runnable stop) {
         CountDownLatch ended = new CountDownLatch(1);
-        Thread timer = new Thread(() -> haltUnless(ended), "drover-stop-deadline");
-        timer.setDaemon(true);
-        timer.start();
+        Thread.ofPlatform().name("drover-stop-deadline").daemon().start(() -> haltUnless(ended));
         try {
             stop.run();
         } finally {

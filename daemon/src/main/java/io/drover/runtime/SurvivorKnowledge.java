@@ -73,11 +73,13 @@ final class SurvivorKnowledge {
     static SurvivorKnowledge start(
             AgentBasics agent, NodeWiring host, BooleanSupplier isVoter, Supplier<Optional<Fault>> ensembleOutage) {
         LastKnownFile file = new LastKnownFile(agent.data().path());
-        SurvivorKnowledge watch = new SurvivorKnowledge(agent, host, file.read(), isVoter, ensembleOutage);
+        SurvivorKnowledge knowledge = new SurvivorKnowledge(agent, host, file.read(), isVoter, ensembleOutage);
         agent.newLoop("last known records", "drover-records")
-                .every(STORE_EVERY, () -> file.update(watch.known, host.loop().instant()));
-        host.loop().every(EVERY, watch::poll);
-        return watch;
+                .every(
+                        STORE_EVERY,
+                        () -> file.update(knowledge.known, host.loop().instant()));
+        host.loop().every(EVERY, knowledge::poll);
+        return knowledge;
     }
 
     /** Completes once the records have been read, or that has taken too long. */

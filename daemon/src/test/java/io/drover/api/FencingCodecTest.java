@@ -11,7 +11,7 @@ import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HostObservation;
 import io.drover.model.report.ObservationOrder;
 import io.drover.model.report.ObserverReport;
-import io.drover.model.report.ProbeTrial;
+import io.drover.model.report.PracticeProbe;
 import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.ReportResponse;
 import java.util.List;
@@ -39,13 +39,14 @@ class FencingCodecTest {
 
     @Test
     void aTrialSurvivesTheWireAndAnOlderCoordinatorOffersNone() {
-        ProbeTrial trial = new ProbeTrial(NODE, ENDPOINTS);
+        PracticeProbe probe = new PracticeProbe(NODE, ENDPOINTS);
 
-        assertThat(FencingCodec.trial(ReportResponse.newBuilder()
-                        .setProbeTrial(FencingCodec.toProto(trial))
+        assertThat(FencingCodec.practiceProbe(ReportResponse.newBuilder()
+                        .setPracticeProbe(FencingCodec.toProto(probe))
                         .build()))
-                .contains(trial);
-        assertThat(FencingCodec.trial(ReportResponse.getDefaultInstance())).isEmpty();
+                .contains(probe);
+        assertThat(FencingCodec.practiceProbe(ReportResponse.getDefaultInstance()))
+                .isEmpty();
     }
 
     @Test

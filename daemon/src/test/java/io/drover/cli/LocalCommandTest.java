@@ -42,7 +42,7 @@ class LocalCommandTest {
     void putTheServicesOfTheTestsFirst() throws IOException {
         classPath = System.getProperty(CLASS_PATH);
         Files.createDirectories(services().getParent());
-        Files.writeString(services(), "io.drover.trial.FakeServices\n");
+        Files.writeString(services(), "io.drover.local.FakeServices\n");
         System.setProperty(CLASS_PATH, home.resolve("first") + File.pathSeparator + classPath);
     }
 

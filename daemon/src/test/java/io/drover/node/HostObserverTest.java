@@ -10,7 +10,7 @@ import io.drover.model.report.DiskUse;
 import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HostObservation;
 import io.drover.model.report.ObservationOrder;
-import io.drover.model.report.ProbeTrial;
+import io.drover.model.report.PracticeProbe;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
@@ -91,7 +91,7 @@ class HostObserverTest {
     @Test
     void aRunningHostIsProbedRarelyAndOnlyUntilItAnswersAndThatIsNoEvidence() {
         identity = Optional.of("own");
-        ProbeTrial trial = new ProbeTrial(
+        PracticeProbe trial = new PracticeProbe(
                 SILENT,
                 List.of(
                         new HostEndpoint("smb://a", "other"),

@@ -9,8 +9,8 @@ import io.drover.model.event.Severity;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.Lapse;
+import io.drover.proto.v1.StoredShift;
 import io.drover.proto.v1.VmNames;
-import io.drover.proto.v1.Watch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class PastYear {
     private static final int MONTH = 30;
     private static final int POWER_CUT = 180;
 
-    /** A coordinator fetches this many hosts' logs at a time, and then begins another watch. */
+    /** A coordinator fetches this many hosts' logs at a time, and then begins another shift. */
     private static final int LOGS_OF_WATCH = 4;
 
     private final Instant start = Instant.now().minus(Duration.ofDays(DAYS));
@@ -46,63 +46,63 @@ final class PastYear {
         this.vms = vms;
     }
 
-    /** Writes the watches that voters keep. */
-    void writeWatches(List<Path> dataFolders) throws IOException {
+    /** Writes the shifts that voters keep. */
+    void writeShifts(List<Path> dataFolders) throws IOException {
         for (int day = 0; day < DAYS; day++) {
-            for (Watch watch : watches(day)) {
-                byte[] bytes = watch.toByteArray();
+            for (StoredShift shift : shifts(day)) {
+                byte[] bytes = shift.toByteArray();
                 for (Path data : dataFolders) {
                     Files.write(
                             Files.createDirectories(data.resolve("availability"))
-                                    .resolve(Times.fromProto(watch.getSince()).toEpochMilli() + ".watch"),
+                                    .resolve(Times.fromProto(shift.getSince()).toEpochMilli() + ".watch"),
                             bytes);
                 }
             }
         }
     }
 
-    private List<Watch> watches(int day) {
+    private List<StoredShift> shifts(int day) {
         boolean isElection = day % (MONTH / 2) == 0;
         now = morning(day).plusSeconds(day == POWER_CUT ? 900 : isElection ? 8 : 0);
-        List<Watch> watches = new ArrayList<>();
-        watches.add(next(now.plusSeconds(1))
+        List<StoredShift> shifts = new ArrayList<>();
+        shifts.add(next(now.plusSeconds(1))
                 .setMembers(VmNames.newBuilder().addAllVms(vms))
                 .build());
         for (int first = 0; isElection && first < hosts.size(); first += LOGS_OF_WATCH) {
-            Watch.Builder logs = next(now.plusSeconds(1));
+            StoredShift.Builder logs = next(now.plusSeconds(1));
             IntStream.range(first, Math.min(hosts.size(), first + LOGS_OF_WATCH))
                     .flatMap(this::vmsOf)
                     .forEach(vm -> addRuns(logs, vm, day));
-            watches.add(logs.build());
+            shifts.add(logs.build());
         }
-        Watch.Builder rest = next(morning(day + 1));
+        StoredShift.Builder rest = next(morning(day + 1));
         random.ints(Math.max(1, vms.size() / 1000), 0, vms.size())
                 .forEach(vm ->
                         rest.addLapses(outage(vm, OutageCause.CRASHED, noon(day).plusSeconds(3600))));
         if (day % MONTH == 1) {
             vmsOf(day % hosts.size()).forEach(vm -> rest.addLapses(outage(vm, OutageCause.HOST_LOST, noon(day))));
         }
-        watches.add(rest.build());
-        return watches;
+        shifts.add(rest.build());
+        return shifts;
     }
 
-    private Watch.Builder next(Instant until) {
-        Watch.Builder watch = Watch.newBuilder()
+    private StoredShift.Builder next(Instant until) {
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .setSince(Times.toProto(now))
                 .setUntil(Times.toProto(until))
                 .setTracksRemovals(true);
         now = until;
         for (int vm = 0; vm < vms.size(); vm += 50) {
-            watch.addLapses(outage(vm, OutageCause.STOPPED, start).clearUntil());
+            shift.addLapses(outage(vm, OutageCause.STOPPED, start).clearUntil());
         }
-        return watch;
+        return shift;
     }
 
     /** The logs have the runs before, during and since the last update. */
-    private void addRuns(Watch.Builder watch, int vm, int day) {
+    private void addRuns(StoredShift.Builder shift, int vm, int day) {
         Instant left = morning(day - 7).plusSeconds(vm);
         Instant back = left.plusSeconds(1200);
-        watch.addRuns(run(vm, morning(day - MONTH).plusSeconds(3600), left).setEnd(OutageCause.UNSEEN.label()))
+        shift.addRuns(run(vm, morning(day - MONTH).plusSeconds(3600), left).setEnd(OutageCause.UNSEEN.label()))
                 .addRuns(run(vm, left, back)
                         .setHost(hosts.get(random.nextInt(hosts.size())))
                         .setEnd(OutageCause.UNSEEN.label()))

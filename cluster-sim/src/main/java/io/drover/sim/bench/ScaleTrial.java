@@ -68,7 +68,7 @@ final class ScaleTrial {
     @CanIgnoreReturnValue
     String fill() throws IOException, InterruptedException {
         PastYear year = new PastYear(cluster.nodes(), vms);
-        year.writeWatches(cluster.voters().stream().map(cluster::data).toList());
+        year.writeShifts(cluster.voters().stream().map(cluster::data).toList());
         cluster.nodes().forEach(node -> year.writeEvents(node, cluster.data(node)));
         time("form the cluster", () -> {
             start();

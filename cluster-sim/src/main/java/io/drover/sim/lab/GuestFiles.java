@@ -1,8 +1,8 @@
 package io.drover.sim.lab;
 
+import io.drover.local.guest.GuestImage;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.VmSpec;
-import io.drover.trial.guest.GuestImage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.drover.sim.lab;
 
-import io.drover.trial.guest.GuestDisk;
-import io.drover.trial.guest.SerialLog;
+import io.drover.local.guest.GuestDisk;
+import io.drover.local.guest.SerialLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

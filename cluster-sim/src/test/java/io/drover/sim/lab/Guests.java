@@ -3,7 +3,7 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.trial.guest.SerialLog;
+import io.drover.local.guest.SerialLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.local.guest.SerialLog;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.Event;
@@ -16,7 +17,6 @@ import io.drover.proto.v1.Setting;
 import io.drover.sim.samba.SambaHost;
 import io.drover.sim.samba.SambaServer;
 import io.drover.sim.samba.SambaSettings;
-import io.drover.trial.guest.SerialLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

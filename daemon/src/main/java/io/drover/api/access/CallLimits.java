@@ -44,11 +44,7 @@ public final class CallLimits implements ServerInterceptor, AutoCloseable {
     private final Gate joining;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             1,
-            task -> {
-                Thread thread = new Thread(task, "drover-call-limits");
-                thread.setDaemon(true);
-                return thread;
-            },
+            Thread.ofPlatform().name("drover-call-limits").daemon().factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
     /** Takes a monotonic clock. */

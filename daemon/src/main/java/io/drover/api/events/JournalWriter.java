@@ -32,8 +32,7 @@ final class JournalWriter implements AutoCloseable {
 
     JournalWriter(JournalFiles files) {
         this.files = files;
-        this.thread = new Thread(this::run, "events");
-        thread.setDaemon(true);
+        this.thread = Thread.ofPlatform().name("events").daemon().unstarted(this::run);
         thread.start();
     }
 

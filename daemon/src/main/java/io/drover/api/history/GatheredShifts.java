@@ -11,7 +11,7 @@ import io.drover.model.NodeId;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.ListWatchesRequest;
-import io.drover.proto.v1.WatchedPeriod;
+import io.drover.proto.v1.ShiftPeriod;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,11 +25,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
-/** Keeps the watches of all agents in a {@link ShiftIndex}, so that a query fetches only what is new. Thread-safe. */
+/** Keeps the shifts of all agents in a {@link ShiftIndex}, so that a query fetches only what is new. Thread-safe. */
 final class GatheredShifts {
     private static final Duration CALL = Duration.ofSeconds(3);
 
-    /** The index then begins anew, and so forgets the watches and VMs that the agents have deleted. */
+    /** The index then begins anew, and so forgets the shifts and VMs that the agents have deleted. */
     private static final Duration LIFETIME = Duration.ofDays(1);
 
     private final ClusterAccess cluster;
@@ -45,10 +45,10 @@ final class GatheredShifts {
     private List<String> lastSilent = List.of();
 
     /**
-     * Begins without watches.
+     * Begins without shifts.
      *
-     * @param isCopied whether this node has all watches of another, which is then not asked
-     * @param horizon older watches are not fetched
+     * @param isCopied whether this node has all shifts of another, which is then not asked
+     * @param horizon older shifts are not fetched
      */
     GatheredShifts(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock, Optional<Duration> horizon) {
         this.horizon = horizon;
@@ -58,9 +58,9 @@ final class GatheredShifts {
     }
 
     /**
-     * Fetches new watches, and then answers a question. Questions run one at a time.
+     * Fetches new shifts, and then answers a question. Questions run one at a time.
      *
-     * @param keepers the nodes to ask beside this one. A new index asks all, because former voters keep their watches
+     * @param keepers the nodes to ask beside this one. A new index asks all, because former voters keep their shifts
      * @param enoughUntil nobody is asked if the index reaches this time already
      * @param question also gets the keepers that have not answered
      */
@@ -92,7 +92,7 @@ final class GatheredShifts {
         });
     }
 
-    /** The nodes have mostly the same watches, so those with more than one page send the rest one after the other. */
+    /** The nodes have mostly the same shifts, so those with more than one page send the rest one after the other. */
     private CompletionStage<List<String>> fetch(Set<NodeId> nodes, ShiftIndex index) {
         Turns longFetches = new Turns();
         Timestamp first = Times.toProto(horizon.map(clock.instant()::minus).orElse(Instant.EPOCH));
@@ -115,18 +115,18 @@ final class GatheredShifts {
         ListWatchesRequest.Builder request = ListWatchesRequest.newBuilder().setAfter(after);
         synchronized (index) {
             index.known()
-                    .forEach(period -> request.addKnown(WatchedPeriod.newBuilder()
+                    .forEach(period -> request.addKnown(ShiftPeriod.newBuilder()
                             .setSince(Times.toProto(period.from()))
                             .setUntil(Times.toProto(period.to()))));
         }
         return Observers.call(cluster.agent(node), HistoryServiceGrpc.getListWatchesMethod(), request.build(), CALL)
                 .thenApply(page -> {
                     synchronized (index) {
-                        page.getWatchesList().forEach(watch -> index.put(HistoryCodec.fromProto(watch)));
+                        page.getShiftsList().forEach(shift -> index.put(HistoryCodec.fromProto(shift)));
                     }
                     return page.getMore()
                             ? Optional.of(
-                                    page.getWatches(page.getWatchesCount() - 1).getUntil())
+                                    page.getShifts(page.getShiftsCount() - 1).getUntil())
                             : Optional.empty();
                 });
     }

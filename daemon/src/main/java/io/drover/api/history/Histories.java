@@ -51,13 +51,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this agent's histories, and serves them to the others. The coordinator watches the VMs, and the voters copy
- * its watches, so the history outlasts any one host. Thread-safe.
+ * Keeps this agent's histories, and serves them to the others. The coordinator records the VMs in shifts, and the voters
+ * copy those, so the history outlasts any one host. Thread-safe.
  */
 public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase implements AutoCloseable {
     private static final Duration CALL = Duration.ofSeconds(2);
 
-    /** How often the coordinator reads new watches ahead of a query. A year of a large cluster takes many seconds. */
+    /** How often the coordinator reads new shifts ahead of a query. A year of a large cluster takes many seconds. */
     private static final Duration PREPARE_EVERY = Duration.ofSeconds(30);
 
     private static final Logger LOG = LoggerFactory.getLogger(Histories.class);
@@ -65,12 +65,12 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     private final ClusterAccess cluster;
     private final InstantSource clock;
     private final InstantSource wall;
-    private final ShiftFolder watches;
+    private final ShiftFolder shifts;
     private final LoadFolder load;
     private final GuestLogFile guests;
     private final EventArchive events;
 
-    /** The agents whose watches the replicator has copied completely. */
+    /** The agents whose shifts the replicator has copied completely. */
     private final Set<NodeId> copiedPeers = ConcurrentHashMap.newKeySet();
 
     /** If the disk hangs, the voters' repeated calls block only one thread. */
@@ -81,9 +81,9 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     private final HistoryQueries queries;
     private final RecentFailovers failovers;
     private volatile Instant prepareAt = Instant.MIN;
-    private final ShiftRecorder watcher = new ShiftRecorder();
+    private final ShiftRecorder recorder = new ShiftRecorder();
 
-    /** The results of calls, which the next poll passes to the watcher on its thread. */
+    /** The results of calls, which the next poll passes to the recorder on its thread. */
     private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
 
     /**
@@ -103,7 +103,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         this.events = events;
         this.cluster = cluster;
         this.clock = clock;
-        this.watches = new ShiftFolder(dataDirectory.resolve("availability"), clock);
+        this.shifts = new ShiftFolder(dataDirectory.resolve("availability"), clock);
         this.guests = new GuestLogFile(dataDirectory.resolve("availability"), bootId);
         this.load = new LoadFolder(dataDirectory.resolve("load"));
         this.queries = new HistoryQueries(cluster, copiedPeers::contains, clock);
@@ -112,7 +112,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
 
     /** Creates the replicator of these histories. There must be only one. */
     public HistoryReplicator replicator(EventJournal journal, Executor executor) {
-        return new HistoryReplicator(journal, events, watches, copiedPeers, executor);
+        return new HistoryReplicator(journal, events, shifts, copiedPeers, executor);
     }
 
     public HistoryQueries queries() {
@@ -165,12 +165,12 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         while (!answers.isEmpty()) {
             answers.remove().run();
         }
-        watcher.poll(view, view.now()).map(HistoryCodec::toProto).ifPresent(watch -> {
-            watches.extend(watch, true);
-            failovers.follow(watch, view.voters().members());
+        recorder.poll(view, view.now()).map(HistoryCodec::toProto).ifPresent(shift -> {
+            shifts.extend(shift, true);
+            failovers.follow(shift, view.voters().members());
         });
-        for (NodeId host : watcher.dueLogs()) {
-            cluster.agent(host).ifPresentOrElse(agent -> fetchLog(host, agent, offset), () -> watcher.logFailed(host));
+        for (NodeId host : recorder.dueLogs()) {
+            cluster.agent(host).ifPresentOrElse(agent -> fetchLog(host, agent, offset), () -> recorder.logFailed(host));
         }
     }
 
@@ -194,18 +194,18 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
             Instant receivedAt = clock.instant().plus(offset);
             answers.add(
                     failure == null
-                            ? () -> watcher.addLog(
+                            ? () -> recorder.addLog(
                                     host,
                                     HistoryCodec.log(log.getRunsList(), log.getLossesList()),
                                     Duration.between(Times.fromProto(log.getNow()), receivedAt))
-                            : () -> watcher.logFailed(host));
+                            : () -> recorder.logFailed(host));
         });
     }
 
     @Override
     public void listWatches(ListWatchesRequest request, StreamObserver<ListWatchesResponse> out) {
         Observers.answer(
-                watchReads.compute(() -> watches.after(Times.fromProto(request.getAfter()), request.getKnownList())),
+                watchReads.compute(() -> shifts.after(Times.fromProto(request.getAfter()), request.getKnownList())),
                 out);
     }
 
@@ -244,11 +244,11 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         ListEventSegmentsResponse.Builder answer = ListEventSegmentsResponse.newBuilder()
                 .setDigest(segments.digest())
                 .putAllSegments(segments.unlessKnown(request.getKnownDigest()));
-        if (request.hasKnownWatchesDigest()) {
-            watches.offered()
-                    .ifPresent(list -> answer.setWatchesDigest(list.digest())
-                            .putAllWatches(list.unlessKnown(request.getKnownWatchesDigest())));
-            watches.own().ifPresent(answer::setCurrentWatch);
+        if (request.hasKnownShiftsDigest()) {
+            shifts.offered()
+                    .ifPresent(list -> answer.setShiftsDigest(list.digest())
+                            .putAllShifts(list.unlessKnown(request.getKnownShiftsDigest())));
+            shifts.own().ifPresent(answer::setCurrentShift);
         }
         Observers.answer(CompletableFuture.completedStage(answer.build()), out);
     }
@@ -260,13 +260,13 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
 
     private GetEventSegmentResponse segment(String name) {
         GetEventSegmentResponse.Builder answer = GetEventSegmentResponse.newBuilder();
-        watches.read(name).ifPresentOrElse(answer::setWatch, () -> answer.setSegment(events.segment(name)));
+        shifts.read(name).ifPresentOrElse(answer::setShift, () -> answer.setSegment(events.segment(name)));
         return answer.build();
     }
 
     @Override
     public void close() {
-        watches.close();
+        shifts.close();
         guests.close();
     }
 }

@@ -47,7 +47,7 @@ import java.util.stream.Collectors;
 public final class HistoryQueries {
     private static final Duration CALL = Duration.ofSeconds(3);
 
-    /** Short, because a node can gather the watches by itself. */
+    /** Short, because a node can gather the shifts by itself. */
     private static final Duration COORDINATOR_CALL = Duration.ofSeconds(2);
 
     private static final int HOST_OUTAGES_MAX = 10_000;
@@ -59,15 +59,15 @@ public final class HistoryQueries {
 
     private static final int ANSWER_BYTES = 1 << 20;
 
-    /** The newest watch is a look or two behind, and that is no unknown time. */
+    /** The newest shift is a second or two behind, and that is no unknown time. */
     private static final Duration BEHIND = Duration.ofSeconds(5);
 
     private final ClusterAccess cluster;
 
-    private final GatheredShifts watches;
+    private final GatheredShifts shifts;
 
     HistoryQueries(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock) {
-        this.watches = new GatheredShifts(cluster, isCopied, clock, Optional.empty());
+        this.shifts = new GatheredShifts(cluster, isCopied, clock, Optional.empty());
         this.cluster = cluster;
     }
 
@@ -81,7 +81,7 @@ public final class HistoryQueries {
             Instant enoughUntil = request.getSkip() == 0 ? Instant.MAX : until;
             Set<String> current = view.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
             return UnstoredLogs.fetch(cluster, view)
-                    .thenCompose(logs -> watches.read(
+                    .thenCompose(logs -> shifts.read(
                             view.voters().members(),
                             enoughUntil,
                             (index, silent) -> logs.in(
@@ -126,7 +126,7 @@ public final class HistoryQueries {
     private CompletionStage<RecordedOutages> hostOutagesFrom(
             Set<NodeId> keepers, UnstoredLogs logs, ListHostOutagesRequest request) {
         Instant until = request.hasUntil() ? Times.fromProto(request.getUntil()) : Instant.MAX;
-        return watches.read(
+        return shifts.read(
                 keepers,
                 Instant.MAX,
                 (index, _) -> logs.in(
@@ -137,10 +137,10 @@ public final class HistoryQueries {
     }
 
     private static Optional<Uptimes> sumUp(
-            ShiftIndex watches, Set<String> current, Instant since, Instant until, ZoneId zone) {
-        return watches.end()
+            ShiftIndex shifts, Set<String> current, Instant since, Instant until, ZoneId zone) {
+        return shifts.end()
                 .map(seen -> seen.isBefore(until) && seen.plus(BEHIND).isAfter(until) ? seen : until)
-                .map(end -> new Uptimes(watches, current, since, end, zone))
+                .map(end -> new Uptimes(shifts, current, since, end, zone))
                 .filter(uptimes -> uptimes.since().isBefore(uptimes.until()));
     }
 

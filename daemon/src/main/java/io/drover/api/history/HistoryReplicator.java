@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies events and watches from other agents, and this node's journal into the {@link EventArchive}. Copies are copied
+ * Copies events and shifts from other agents, and this node's journal into the {@link EventArchive}. Copies are copied
  * in turn, so a history outlasts both the host that recorded it and the voters of that time. Copies never enter the
  * journal, so followers and notification targets get each event only once.
  *
@@ -44,14 +44,14 @@ public final class HistoryReplicator {
     private static final int PEERS_PER_ROUND = 16;
     private static final int EVENTS_PER_BATCH = 2_000;
 
-    /** A year of watches must not hold up an agent's newest events. */
+    /** A year of shifts must not hold up an agent's newest events. */
     private static final int SEGMENTS_PER_ROUND = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryReplicator.class);
 
     private final EventJournal journal;
     private final EventArchive archive;
-    private final ShiftFolder watches;
+    private final ShiftFolder shifts;
     private final Set<NodeId> copiedPeers;
     private final Executor executor;
     private final Map<NodeId, Source> sources = new HashMap<>();
@@ -59,14 +59,14 @@ public final class HistoryReplicator {
     private boolean isLoaded;
     private long round;
 
-    /** Keeps {@code copiedPeers} equal to the agents whose watches this node has completely. */
+    /** Keeps {@code copiedPeers} equal to the agents whose shifts this node has completely. */
     HistoryReplicator(
             EventJournal journal,
             EventArchive archive,
-            ShiftFolder watches,
+            ShiftFolder shifts,
             Set<NodeId> copiedPeers,
             Executor executor) {
-        this.watches = watches;
+        this.shifts = shifts;
         this.copiedPeers = copiedPeers;
         this.journal = journal;
         this.archive = archive;
@@ -128,9 +128,9 @@ public final class HistoryReplicator {
         }
         archiveOwnEvents();
         archive.flush();
-        watches.refresh();
+        shifts.refresh();
         boolean copies = isVoter || peers.size() < VoterSet.MOST;
-        if (watches.takeLoss() || !copies) {
+        if (shifts.takeLoss() || !copies) {
             sources.clear();
         }
         sources.keySet().retainAll(peers);
@@ -140,7 +140,7 @@ public final class HistoryReplicator {
             peers.forEach(node -> sources.computeIfAbsent(node, Source::new));
             sources.values().stream()
                     .filter(source -> source.copying.isDone())
-                    // If the coordinator dies, the outage of its VMs is dated from the last copy of its watch.
+                    // If the coordinator dies, the outage of its VMs is dated from the last copy of its shift.
                     .sorted(Comparator.comparingLong(source -> source.isCoordinator ? -1 : source.lastRound))
                     .limit(PEERS_PER_ROUND)
                     .forEach(source -> channels.apply(source.node).ifPresent(source::copy));
@@ -151,7 +151,7 @@ public final class HistoryReplicator {
     private final class Source {
         private final NodeId node;
         private final Progress ofEvents = new Progress(archive::lacks);
-        private final Progress ofWatches = new Progress(watches::lacks);
+        private final Progress ofShifts = new Progress(shifts::lacks);
         private long lastRound;
         private boolean isCoordinator;
         private CompletableFuture<Void> copying = CompletableFuture.completedFuture(null);
@@ -164,7 +164,7 @@ public final class HistoryReplicator {
             lastRound = round;
             ListEventSegmentsRequest request = ListEventSegmentsRequest.newBuilder()
                     .setKnownDigest(ofEvents.knownDigest)
-                    .setKnownWatchesDigest(ofWatches.knownDigest)
+                    .setKnownShiftsDigest(ofShifts.knownDigest)
                     .build();
             copying = Observers.call(Optional.of(agent), HistoryServiceGrpc.getListEventSegmentsMethod(), request, CALL)
                     .thenComposeAsync(list -> fetchChanged(agent, list), executor)
@@ -179,20 +179,20 @@ public final class HistoryReplicator {
         }
 
         private CompletionStage<Void> fetchChanged(Channel agent, ListEventSegmentsResponse list) {
-            isCoordinator = list.hasCurrentWatch();
+            isCoordinator = list.hasCurrentShift();
             if (isCoordinator) {
-                watches.extend(list.getCurrentWatch(), false);
+                shifts.extend(list.getCurrentShift(), false);
             }
-            SegmentList theirs = new SegmentList(list.getWatchesDigest(), list.getWatchesMap());
+            SegmentList theirs = new SegmentList(list.getShiftsDigest(), list.getShiftsMap());
             noteWhetherCopied(theirs);
             return ofEvents.fetchChanged(agent, new SegmentList(list.getDigest(), list.getSegmentsMap()))
-                    .thenCompose(events -> ofWatches.fetchChanged(agent, theirs))
+                    .thenCompose(events -> ofShifts.fetchChanged(agent, theirs))
                     .thenRun(() -> noteWhetherCopied(theirs));
         }
 
-        /** An agent that is starting has watches, but lists none. */
+        /** An agent that is starting has shifts, but lists none. */
         private void noteWhetherCopied(SegmentList theirs) {
-            if (!theirs.digest().isEmpty() && theirs.digest().equals(ofWatches.knownDigest)) {
+            if (!theirs.digest().isEmpty() && theirs.digest().equals(ofShifts.knownDigest)) {
                 copiedPeers.add(node);
             } else {
                 copiedPeers.remove(node);
@@ -238,8 +238,8 @@ public final class HistoryReplicator {
             return Observers.call(Optional.of(agent), HistoryServiceGrpc.getGetEventSegmentMethod(), request, CALL)
                     .thenAcceptAsync(
                             response -> {
-                                if (response.hasWatch()) {
-                                    watches.add(response.getWatch());
+                                if (response.hasShift()) {
+                                    shifts.add(response.getShift());
                                 } else if (response.getSegment().getEventsCount() > 0) {
                                     archive.add(response.getSegment().getEventsList());
                                 } else {

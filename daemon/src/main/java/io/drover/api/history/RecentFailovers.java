@@ -6,7 +6,7 @@ import io.drover.engine.history.Timelines;
 import io.drover.model.NodeId;
 import io.drover.model.problem.RecordedFailover;
 import io.drover.platform.messages.Times;
-import io.drover.proto.v1.Watch;
+import io.drover.proto.v1.StoredShift;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,32 +17,32 @@ import java.util.function.Predicate;
 
 /**
  * Keeps the latest failovers at hand for the coordinator's status, which must not wait for a disk or another node. It
- * reads only recent watches, because a year of a large cluster takes many seconds. Thread-safe.
+ * reads only recent shifts, because a year of a large cluster takes many seconds. Thread-safe.
  */
 final class RecentFailovers {
     /** The status tells of one day, and an outage may begin long before its failover is ordered. */
     private static final Duration HORIZON = Duration.ofDays(7);
 
-    /** Time alone ends the wait for a host's log, and a voter may return with a watch. */
+    /** Time alone ends the wait for a host's log, and a voter may return with a shift. */
     private static final Duration READ_EVERY = Duration.ofSeconds(30);
 
-    private final GatheredShifts watches;
+    private final GatheredShifts shifts;
     private volatile List<RecordedFailover> failovers = List.of();
-    private Watch lastRead = Watch.getDefaultInstance();
+    private StoredShift lastRead = StoredShift.getDefaultInstance();
     private boolean isReading;
 
     RecentFailovers(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock) {
-        this.watches = new GatheredShifts(cluster, isCopied, clock, Optional.of(HORIZON));
+        this.shifts = new GatheredShifts(cluster, isCopied, clock, Optional.of(HORIZON));
     }
 
-    /** Takes the coordinator's current watch, once it is stored, and reads the history anew if that is due. */
-    synchronized void follow(Watch watch, Set<NodeId> voters) {
-        if (isReading || !hasChanged(watch)) {
+    /** Takes the coordinator's current shift, once it is stored, and reads the history anew if that is due. */
+    synchronized void follow(StoredShift shift, Set<NodeId> voters) {
+        if (isReading || !hasChanged(shift)) {
             return;
         }
         isReading = true;
-        lastRead = watch;
-        watches.read(
+        lastRead = shift;
+        shifts.read(
                         voters,
                         Instant.MAX,
                         (index, silent) -> Timelines.outagesOf(index, Instant.MAX)
@@ -51,12 +51,12 @@ final class RecentFailovers {
                 .whenComplete((found, failure) -> wasRead(Optional.ofNullable(found)));
     }
 
-    private boolean hasChanged(Watch watch) {
-        return !watch.getSince().equals(lastRead.getSince())
-                || !watch.getLapsesList().equals(lastRead.getLapsesList())
-                || watch.getRunsCount() != lastRead.getRunsCount()
-                || watch.getFailoversCount() != lastRead.getFailoversCount()
-                || Times.fromProto(watch.getUntil())
+    private boolean hasChanged(StoredShift shift) {
+        return !shift.getSince().equals(lastRead.getSince())
+                || !shift.getLapsesList().equals(lastRead.getLapsesList())
+                || shift.getRunsCount() != lastRead.getRunsCount()
+                || shift.getFailoversCount() != lastRead.getFailoversCount()
+                || Times.fromProto(shift.getUntil())
                         .isAfter(Times.fromProto(lastRead.getUntil()).plus(READ_EVERY));
     }
 

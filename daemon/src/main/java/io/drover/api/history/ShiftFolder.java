@@ -9,8 +9,8 @@ import io.drover.model.TimeOrder;
 import io.drover.platform.files.SharedFiles;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ListWatchesResponse;
-import io.drover.proto.v1.Watch;
-import io.drover.proto.v1.WatchedPeriod;
+import io.drover.proto.v1.ShiftPeriod;
+import io.drover.proto.v1.StoredShift;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watches that this agent has made or copied, a file for each. Of two copies, it keeps the longer. Thread-safe; only
+ * The shifts that this agent has made or copied, a file for each. Of two copies, it keeps the longer. Thread-safe; only
  * the synchronized methods wait for the disk.
  */
 final class ShiftFolder implements AutoCloseable {
@@ -41,29 +41,29 @@ final class ShiftFolder implements AutoCloseable {
     private static final long BYTES_MAX = 256L << 20;
     private static final int ANSWER_BYTES = 1 << 20;
 
-    /** The newest watch grows each second. A loss of power may cost this much of it, which the hosts' logs fill in. */
+    /** The newest shift grows each second. A loss of power may cost this much of it, which the hosts' logs fill in. */
     private static final Duration WRITE_EVERY = Duration.ofSeconds(30);
 
-    /** Reads only the period of a watch, whose two fields have the same numbers. */
-    private static final Parser<WatchedPeriod> PERIOD = DiscardUnknownFieldsParser.wrap(WatchedPeriod.parser());
+    /** Reads only the period of a shift, whose two fields have the same numbers. */
+    private static final Parser<ShiftPeriod> PERIOD = DiscardUnknownFieldsParser.wrap(ShiftPeriod.parser());
 
     private static final String SUFFIX = ".watch";
     private static final Logger LOG = LoggerFactory.getLogger(ShiftFolder.class);
 
     private final Path folder;
     private final InstantSource clock;
-    private final Map<String, Summary> watches = new ConcurrentHashMap<>();
-    private final AtomicBoolean hasLostWatches = new AtomicBoolean();
+    private final Map<String, Summary> shifts = new ConcurrentHashMap<>();
+    private final AtomicBoolean hasLostShifts = new AtomicBoolean();
     private volatile Optional<Growing> growing = Optional.empty();
     private volatile Optional<SegmentList> offered = Optional.empty();
     private volatile Instant droppedUntil = Instant.EPOCH;
-    private Watch written = Watch.getDefaultInstance();
+    private StoredShift written = StoredShift.getDefaultInstance();
     private boolean isLoaded;
     private boolean isOfferOutdated = true;
 
     private record Summary(Instant since, Instant until, int bytes) {
-        static Summary of(Watch watch) {
-            return of(watch.getSince(), watch.getUntil(), watch.getSerializedSize());
+        static Summary of(StoredShift shift) {
+            return of(shift.getSince(), shift.getUntil(), shift.getSerializedSize());
         }
 
         static Summary of(Timestamp since, Timestamp until, int bytes) {
@@ -75,8 +75,8 @@ final class ShiftFolder implements AutoCloseable {
         }
     }
 
-    /** The watch that a coordinator is recording. It may be longer than its file. */
-    private record Growing(String name, Watch watch, boolean isOwn, Instant extendedAt) {}
+    /** The shift that a coordinator is recording. It may be longer than its file. */
+    private record Growing(String name, StoredShift shift, boolean isOwn, Instant extendedAt) {}
 
     ShiftFolder(Path folder, InstantSource clock) {
         this.folder = folder;
@@ -97,10 +97,10 @@ final class ShiftFolder implements AutoCloseable {
     private void load(Path file) {
         try {
             byte[] bytes = SharedFiles.retrying(() -> Files.readAllBytes(file));
-            WatchedPeriod period = PERIOD.parseFrom(bytes);
+            ShiftPeriod period = PERIOD.parseFrom(bytes);
             requireSound(file, period.getSince(), period.getUntil());
             Summary found = Summary.of(period.getSince(), period.getUntil(), bytes.length);
-            watches.put(found.name(), found);
+            shifts.put(found.name(), found);
         } catch (IOException e) {
             LOG.warn("availability: {} is left out: {}", file, e.toString());
         }
@@ -115,33 +115,33 @@ final class ShiftFolder implements AutoCloseable {
     }
 
     /**
-     * Takes the watch that a coordinator is recording.
+     * Takes the shift that a coordinator is recording.
      *
      * @param isOwn whether this node is that coordinator
      */
-    synchronized void extend(Watch watch, boolean isOwn) {
+    synchronized void extend(StoredShift shift, boolean isOwn) {
         load();
-        Summary next = Summary.of(watch);
-        Summary known = watches.get(next.name());
+        Summary next = Summary.of(shift);
+        Summary known = shifts.get(next.name());
         if (known != null && known.until.isAfter(next.until)) {
             return;
         }
         if (!isGrowing(next.name())) {
             close();
         }
-        growing = Optional.of(new Growing(next.name(), watch, isOwn, clock.instant()));
-        watches.put(next.name(), next);
+        growing = Optional.of(new Growing(next.name(), shift, isOwn, clock.instant()));
+        shifts.put(next.name(), next);
         if (known == null) {
             dropOldest(next.until);
         }
-        if (!written.getSince().equals(watch.getSince())
-                || !written.getLapsesList().equals(watch.getLapsesList())
-                || written.getRunsCount() != watch.getRunsCount()
-                || written.getFailoversCount() != watch.getFailoversCount()
-                || written.getAddedCount() != watch.getAddedCount()
-                || written.getRemovedCount() != watch.getRemovedCount()
+        if (!written.getSince().equals(shift.getSince())
+                || !written.getLapsesList().equals(shift.getLapsesList())
+                || written.getRunsCount() != shift.getRunsCount()
+                || written.getFailoversCount() != shift.getFailoversCount()
+                || written.getAddedCount() != shift.getAddedCount()
+                || written.getRemovedCount() != shift.getRemovedCount()
                 || !next.until.isBefore(Times.fromProto(written.getUntil()).plus(WRITE_EVERY))) {
-            save(watch);
+            save(shift);
         }
     }
 
@@ -149,78 +149,78 @@ final class ShiftFolder implements AutoCloseable {
         return growing.filter(current -> current.name.equals(name)).isPresent();
     }
 
-    /** Returns the watch that this node is recording as the coordinator. */
-    Optional<Watch> own() {
-        return growing.filter(Growing::isOwn).map(Growing::watch);
+    /** Returns the shift that this node is recording as the coordinator. */
+    Optional<StoredShift> own() {
+        return growing.filter(Growing::isOwn).map(Growing::shift);
     }
 
-    /** Returns whether a watch from another agent's list would add anything. */
+    /** Returns whether a shift from another agent's list would add anything. */
     boolean lacks(String name, String digest) {
-        Summary known = watches.get(name);
+        Summary known = shifts.get(name);
         return Long.parseLong(digest) > (known == null ? droppedUntil : known.until).toEpochMilli();
     }
 
     /**
-     * Takes another agent's copy of a finished watch.
+     * Takes another agent's copy of a finished shift.
      *
      * @throws UncheckedIOException if it cannot be stored
      */
-    synchronized void add(Watch watch) {
+    synchronized void add(StoredShift shift) {
         load();
-        Summary copy = Summary.of(watch);
-        Summary known = watches.get(copy.name());
+        Summary copy = Summary.of(shift);
+        Summary known = shifts.get(copy.name());
         if (known != null && !copy.until.isAfter(known.until)) {
             return;
         }
         try {
-            write(watch);
+            write(shift);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         growing = growing.filter(current -> !current.name.equals(copy.name()));
-        watches.put(copy.name(), copy);
+        shifts.put(copy.name(), copy);
         isOfferOutdated = true;
     }
 
-    private void save(Watch watch) {
+    private void save(StoredShift shift) {
         try {
-            write(watch);
+            write(shift);
         } catch (IOException e) {
             LOG.warn("availability: {} cannot be written: {}", folder, e.toString());
         }
-        written = watch;
+        written = shift;
     }
 
-    private void write(Watch watch) throws IOException {
+    private void write(StoredShift shift) throws IOException {
         Files.createDirectories(folder);
-        SharedFiles.keep(folder.resolve(Summary.of(watch).name()), watch.toByteArray());
+        SharedFiles.keep(folder.resolve(Summary.of(shift).name()), shift.toByteArray());
     }
 
     private void dropOldest(Instant now) {
-        long bytes = watches.values().stream().mapToLong(Summary::bytes).sum();
-        for (Summary watch : oldestFirst(any -> true)) {
-            if (bytes <= BYTES_MAX && !watch.since.isBefore(now.minus(KEPT))) {
+        long bytes = shifts.values().stream().mapToLong(Summary::bytes).sum();
+        for (Summary shift : oldestFirst(any -> true)) {
+            if (bytes <= BYTES_MAX && !shift.since.isBefore(now.minus(KEPT))) {
                 return;
             }
-            bytes -= watch.bytes;
-            droppedUntil = TimeOrder.later(droppedUntil, watch.until);
-            watches.remove(watch.name());
+            bytes -= shift.bytes;
+            droppedUntil = TimeOrder.later(droppedUntil, shift.until);
+            shifts.remove(shift.name());
             try {
-                Files.deleteIfExists(folder.resolve(watch.name()));
+                Files.deleteIfExists(folder.resolve(shift.name()));
             } catch (IOException e) {
-                LOG.warn("availability: {} cannot be deleted: {}", folder.resolve(watch.name()), e.toString());
+                LOG.warn("availability: {} cannot be deleted: {}", folder.resolve(shift.name()), e.toString());
             }
         }
     }
 
     private List<Summary> oldestFirst(Predicate<Summary> isWanted) {
-        return watches.values().stream()
+        return shifts.values().stream()
                 .filter(isWanted)
                 .sorted(Comparator.comparing(Summary::since))
                 .toList();
     }
 
-    /** Brings {@link #offered} up to date. A watch that is no longer extended counts as finished. */
+    /** Brings {@link #offered} up to date. A shift that is no longer extended counts as finished. */
     synchronized void refresh() {
         load();
         if (growing.filter(current -> clock.instant().isAfter(current.extendedAt.plus(ShiftRecorder.GAP_MAX)))
@@ -229,31 +229,31 @@ final class ShiftFolder implements AutoCloseable {
         }
         if (isOfferOutdated) {
             SortedMap<String, String> ends = new TreeMap<>();
-            watches.forEach((name, watch) -> ends.put(name, Long.toString(watch.until.toEpochMilli())));
+            shifts.forEach((name, shift) -> ends.put(name, Long.toString(shift.until.toEpochMilli())));
             growing.ifPresent(current -> ends.remove(current.name));
             offered = Optional.of(SegmentList.of(ends));
             isOfferOutdated = false;
         }
     }
 
-    /** Returns the finished watches, which change only once a day in an idle cluster. Empty until the folder is read. */
+    /** Returns the finished shifts, which change only once a day in an idle cluster. Empty until the folder is read. */
     Optional<SegmentList> offered() {
         return offered;
     }
 
-    /** Whether a watch has become unreadable since the last call, and so has to be copied again. */
+    /** Whether a shift has become unreadable since the last call, and so has to be copied again. */
     boolean takeLoss() {
-        return hasLostWatches.getAndSet(false);
+        return hasLostShifts.getAndSet(false);
     }
 
-    /** Returns until when this agent has watches; the epoch if it has none. */
+    /** Returns until when this agent has shifts; the epoch if it has none. */
     synchronized Instant end() {
         load();
-        return watches.values().stream().map(Summary::until).reduce(Instant.EPOCH, TimeOrder::later);
+        return shifts.values().stream().map(Summary::until).reduce(Instant.EPOCH, TimeOrder::later);
     }
 
-    /** Returns the first watches that end after a time, without those that lie within the caller's periods. */
-    synchronized ListWatchesResponse after(Instant time, List<WatchedPeriod> periods) {
+    /** Returns the first shifts that end after a time, without those that lie within the caller's periods. */
+    synchronized ListWatchesResponse after(Instant time, List<ShiftPeriod> periods) {
         load();
         PeriodMap<Boolean> known = new PeriodMap<>();
         periods.forEach(
@@ -264,30 +264,30 @@ final class ShiftFolder implements AutoCloseable {
             if (bytes > ANSWER_BYTES) {
                 return answer.setMore(true).build();
             }
-            Optional<Watch> watch = read(summary.name());
-            watch.ifPresent(answer::addWatches);
-            bytes += watch.isPresent() ? summary.bytes : 0;
+            Optional<StoredShift> shift = read(summary.name());
+            shift.ifPresent(answer::addShifts);
+            bytes += shift.isPresent() ? summary.bytes : 0;
         }
         return answer.build();
     }
 
-    /** Returns a watch, unless it is unknown or unreadable. */
-    synchronized Optional<Watch> read(String name) {
-        if (!watches.containsKey(name)) {
+    /** Returns a shift, unless it is unknown or unreadable. */
+    synchronized Optional<StoredShift> read(String name) {
+        if (!shifts.containsKey(name)) {
             return Optional.empty();
         } else if (isGrowing(name)) {
-            return growing.map(Growing::watch);
+            return growing.map(Growing::shift);
         }
         Path file = folder.resolve(name);
         try {
-            Watch watch = Watch.parseFrom(SharedFiles.retrying(() -> Files.readAllBytes(file)));
-            requireSound(file, watch.getSince(), watch.getUntil());
-            return Optional.of(watch);
+            StoredShift shift = StoredShift.parseFrom(SharedFiles.retrying(() -> Files.readAllBytes(file)));
+            requireSound(file, shift.getSince(), shift.getUntil());
+            return Optional.of(shift);
         } catch (IOException e) {
             LOG.warn("availability: {} is left out: {}", file, e.toString());
-            watches.remove(name);
+            shifts.remove(name);
             isOfferOutdated = true;
-            hasLostWatches.set(true);
+            hasLostShifts.set(true);
             return Optional.empty();
         }
     }
@@ -295,7 +295,7 @@ final class ShiftFolder implements AutoCloseable {
     /** Writes what is only in memory. The folder can still be used. */
     @Override
     public synchronized void close() {
-        growing.map(Growing::watch).filter(last -> !last.equals(written)).ifPresent(this::save);
+        growing.map(Growing::shift).filter(last -> !last.equals(written)).ifPresent(this::save);
         growing = Optional.empty();
         isOfferOutdated = true;
     }

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
-/** Fetches the hosts' logs for a node without a coordinator, so that it can tell what has happened since the last watch. */
+/** Fetches the hosts' logs for a node without a coordinator, so that it can tell what has happened since the last shift. */
 final class UnstoredLogs {
     private static final Duration CALL = Duration.ofSeconds(2);
 
@@ -36,7 +36,7 @@ final class UnstoredLogs {
         this.polledAt = polledAt;
     }
 
-    /** Asks every node that may answer. A coordinator asks none, because its watch has the logs. */
+    /** Asks every node that may answer. A coordinator asks none, because its shift has the logs. */
     static CompletionStage<UnstoredLogs> fetch(ClusterAccess cluster, ClusterView view) {
         if (cluster.coordinates()) {
             return CompletableFuture.completedStage(none());

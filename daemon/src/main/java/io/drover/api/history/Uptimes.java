@@ -18,7 +18,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 
-/** Sums watches up for each VM. Does no I/O. Not thread-safe. */
+/** Sums shifts up for each VM. Does no I/O. Not thread-safe. */
 public final class Uptimes {
     private final Timelines timelines;
     private final Set<String> current;
@@ -27,10 +27,10 @@ public final class Uptimes {
     private final ZoneId zone;
 
     /**
-     * Reads an index, which must have a watch, and must not change while this is used.
+     * Reads an index, which must have a shift, and must not change while this is used.
      *
      * @param current the VMs that are in the cluster now
-     * @param since the period begins then, or with the first watch if that is later
+     * @param since the period begins then, or with the first shift if that is later
      * @param zone where months begin
      */
     public Uptimes(ShiftIndex index, Set<String> current, Instant since, Instant until, ZoneId zone) {

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -107,18 +106,13 @@ public final class PageServer implements AutoCloseable {
 
     /** A request that finds all threads busy and the queue full is dropped with its connection. */
     private static ThreadPoolExecutor workers() {
-        AtomicInteger number = new AtomicInteger();
         ThreadPoolExecutor workers = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,
                 THREAD_IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(REQUESTS_WAITING_MAX),
-                task -> {
-                    Thread thread = new Thread(task, "http-" + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                Thread.ofPlatform().name("http-", 1).daemon().factory());
         workers.allowCoreThreadTimeOut(true);
         return workers;
     }

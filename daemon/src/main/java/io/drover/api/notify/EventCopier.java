@@ -38,11 +38,7 @@ public final class EventCopier implements Consumer<Reason>, AutoCloseable {
                 0,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(QUEUE_MAX),
-                task -> {
-                    Thread thread = new Thread(task, "drover-" + name);
-                    thread.setDaemon(true);
-                    return thread;
-                },
+                Thread.ofPlatform().name("drover-" + name).daemon().factory(),
                 (task, full) -> dropped.incrementAndGet());
     }
 

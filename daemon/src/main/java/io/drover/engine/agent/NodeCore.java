@@ -129,7 +129,7 @@ public final class NodeCore {
     private void route(NodeEvent event) {
         switch (event) {
             case NodeEvent.Tick _ -> tick();
-            case NodeEvent.Polled looked -> polls.answered(looked);
+            case NodeEvent.Polled polled -> polls.answered(polled);
             case NodeEvent.PollFailed failed -> {
                 polls.failed(failed.id());
                 core.pollFailed(failed.text());

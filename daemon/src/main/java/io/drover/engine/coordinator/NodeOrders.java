@@ -4,7 +4,7 @@ import io.drover.engine.coordinator.requests.GuestNames;
 import io.drover.model.VmId;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.ObservationOrder;
-import io.drover.model.report.ProbeTrial;
+import io.drover.model.report.PracticeProbe;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.ReadingOrder;
@@ -38,7 +38,7 @@ import java.util.TreeSet;
  * @param resumes the node's paused guests that an operator has asked to start
  * @param identifiers which guest each of these names means; see {@link GuestNames}
  * @param replicas what to do with its copies of replicated VMs
- * @param trial a running host that it may probe
+ * @param practiceProbe a running host that it may probe
  */
 public record NodeOrders(
         List<CancelOrder> cancellations,
@@ -57,7 +57,7 @@ public record NodeOrders(
         List<VmId> resumes,
         Map<VmId, String> identifiers,
         List<ReplicaOrder> replicas,
-        Optional<ProbeTrial> trial) {
+        Optional<PracticeProbe> practiceProbe) {
     public static final NodeOrders NONE = new NodeOrders(
             List.of(),
             new TreeSet<>(),

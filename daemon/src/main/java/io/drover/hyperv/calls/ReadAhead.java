@@ -13,11 +13,8 @@ import java.util.function.Supplier;
  */
 public final class ReadAhead<T> implements Supplier<T> {
     /** Each caller begins a few reads, and each of those ends with its call's time limit. */
-    private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "drover-read-ahead");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ExecutorService THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("drover-read-ahead").daemon().factory());
 
     private final Future<T> result;
 

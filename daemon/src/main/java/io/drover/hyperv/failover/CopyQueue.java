@@ -41,11 +41,15 @@ public final class CopyQueue<T> {
     private final Consumer<Runnable> worker;
 
     CopyQueue(LongSupplier nanoTime) {
-        this(nanoTime, new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-            Thread thread = new Thread(task, "drover-copies");
-            thread.setDaemon(true);
-            return thread;
-        })::execute);
+        this(
+                nanoTime,
+                new ThreadPoolExecutor(
+                        0,
+                        1,
+                        1,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        Thread.ofPlatform().name("drover-copies").daemon().factory())::execute);
     }
 
     /** @param worker runs tasks later, one at a time */

@@ -35,11 +35,8 @@ public final class LostConfigurations {
     private final AtomicBoolean isChecking = new AtomicBoolean();
 
     /** A check may hang with its share, which a survey must not. */
-    private final Executor checker = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "drover-configuration-check");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Executor checker = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("drover-configuration-check").daemon().factory());
 
     /** A file that was never seen may only be hidden from the agent's account. Used by one check at a time, like the turn. */
     private final Set<String> seen = new HashSet<>();

@@ -17,11 +17,8 @@ import java.util.concurrent.TimeoutException;
  * until the system disconnects the share.
  */
 final class ShareCall<T> {
-    private static final Executor THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "drover-shares");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("drover-shares").daemon().factory());
 
     private final SharePath path;
     private final FutureTask<T> task;

@@ -94,9 +94,7 @@ public final class EjectedImages {
                             && !vm.isPassing()
                             && vm.busyWith().isEmpty());
             if (isReady && image.due.isOver() && waiting.remove(image)) {
-                Thread thread = new Thread(() -> attempt(image), "dvd-" + image.vm);
-                thread.setDaemon(true);
-                thread.start();
+                Thread.ofPlatform().name("dvd-" + image.vm).daemon().start(() -> attempt(image));
             }
         }
     }

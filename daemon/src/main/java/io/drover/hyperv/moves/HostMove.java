@@ -68,8 +68,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         this.vm = vm;
         this.before = before;
         this.timeout = timeout;
-        thread = new Thread(this, "move-" + vm);
-        thread.setDaemon(true);
+        thread = Thread.ofPlatform().name("move-" + vm).daemon().unstarted(this);
     }
 
     /** Handles a move whose job reports success. */

@@ -46,11 +46,7 @@ final class FileServerNode {
                 1,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(MAX_WAITING),
-                task -> {
-                    Thread created = new Thread(task, "drover-handles-" + name);
-                    created.setDaemon(true);
-                    return created;
-                },
+                Thread.ofPlatform().name("drover-handles-" + name).daemon().factory(),
                 new ThreadPoolExecutor.DiscardOldestPolicy());
     }
 

@@ -172,9 +172,7 @@ public final class SmbFileServer {
             known = found;
             return true;
         });
-        Thread thread = new Thread(task, "drover-lookup-" + name);
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("drover-lookup-" + name).daemon().start(task);
         return task;
     }
 

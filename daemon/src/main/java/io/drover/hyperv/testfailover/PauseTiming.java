@@ -45,8 +45,6 @@ record PauseTiming(Hypervisor adapter, Inventory inventory, MonotonicClock timer
     }
 
     private static void inOwnThread(Runnable call) {
-        Thread thread = new Thread(call, "drover-pause-timing");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("drover-pause-timing").daemon().start(call);
     }
 }

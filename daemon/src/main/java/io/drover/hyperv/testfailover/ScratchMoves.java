@@ -135,22 +135,22 @@ final class ScratchMoves {
         return host.digests(vm);
     }
 
-    void requireUnchanged(TestFailoverHost watcher, Map<String, String> before) {
-        if (!digests(watcher).equals(before)) {
+    void requireUnchanged(TestFailoverHost observer, Map<String, String> before) {
+        if (!digests(observer).equals(before)) {
             throw TestFailoverFailure.wrong("the removal of the old registration has changed the VM's disks");
         }
     }
 
     /** Shows that the watching works: the ordinary removal of a VM merges its checkpoint. */
-    String control(TestFailoverHost host, TestFailoverHost watcher) {
+    String control(TestFailoverHost host, TestFailoverHost observer) {
         create(host, "");
         act(host, ScratchAct.CHECKPOINT);
-        Map<String, String> before = digests(watcher);
+        Map<String, String> before = digests(observer);
         act(host, ScratchAct.DESTROY);
         patience.require(
-                watcher.name() + " has seen no merge after an ordinary removal, so the check for unchanged disks is"
+                observer.name() + " has seen no merge after an ordinary removal, so the check for unchanged disks is"
                         + " inconclusive",
-                () -> !digests(watcher).equals(before));
-        return watcher.name() + " has noticed the merge after an ordinary removal";
+                () -> !digests(observer).equals(before));
+        return observer.name() + " has noticed the merge after an ordinary removal";
     }
 }

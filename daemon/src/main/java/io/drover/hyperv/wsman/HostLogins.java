@@ -92,9 +92,7 @@ final class HostLogins implements Answers {
 
     private void askInBackground() {
         if (nextAsking.isOver() && isAsking.compareAndSet(false, true)) {
-            Thread thread = new Thread(this::ask, "wsman-kerberos-retry");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().name("wsman-kerberos-retry").daemon().start(this::ask);
         }
     }
 

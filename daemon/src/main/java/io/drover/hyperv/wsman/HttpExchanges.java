@@ -45,7 +45,8 @@ final class HttpExchanges implements AutoCloseable {
 
     private final WsmanSettings settings;
     private final Prover prover;
-    private final ExecutorService threads = Executors.newCachedThreadPool(HttpExchanges::thread);
+    private final ExecutorService threads = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("wsman-http").daemon().factory());
     private final Optional<HttpClient> shared;
 
     /** A client has no way to choose a connection, so a login with a challenge gets a client to itself. */
@@ -114,12 +115,6 @@ final class HttpExchanges implements AutoCloseable {
         } catch (SSLPeerUnverifiedException e) {
             return Optional.empty();
         }
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "wsman-http");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** An HTTP status and the complete body. */

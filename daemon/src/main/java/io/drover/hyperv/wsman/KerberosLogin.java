@@ -124,9 +124,7 @@ final class KerberosLogin {
     }
 
     private static void inBackground(Runnable work) {
-        Thread thread = new Thread(work, "wsman-kerberos-renewal");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("wsman-kerberos-renewal").daemon().start(work);
     }
 
     /** Returns whether the missing ticket once existed, either here or in the cache. */

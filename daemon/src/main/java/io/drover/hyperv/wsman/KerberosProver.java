@@ -68,14 +68,13 @@ final class KerberosProver implements Prover {
         this.host = host;
         this.login = new KerberosLogin(settings.ticket(), this::fetchServiceTicket, InstantSource.system());
         this.thread = new ThreadPoolExecutor(
-                1, 1, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE_MAX), KerberosProver::daemon);
+                1,
+                1,
+                30,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(QUEUE_MAX),
+                Thread.ofPlatform().name("wsman-kerberos").daemon().factory());
         thread.allowCoreThreadTimeOut(true);
-    }
-
-    private static Thread daemon(Runnable work) {
-        Thread daemon = new Thread(work, "wsman-kerberos");
-        daemon.setDaemon(true);
-        return daemon;
     }
 
     @Override

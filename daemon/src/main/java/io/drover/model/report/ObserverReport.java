@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * @param endpoints where its own host can be probed
  * @param hosts its observations, by silent node
- * @param answered the hosts that answer its {@link ProbeTrial}s
+ * @param answered the hosts that answer its {@link PracticeProbe}s
  * @param unanswered those that do not. A host that it has not tried is in neither set
  */
 public record ObserverReport(

@@ -303,8 +303,8 @@ public final class GuestKeeper {
     }
 
     private void give(NodeEvent event) {
-        if (event instanceof NodeEvent.Polled looked) {
-            looked.guests().stream()
+        if (event instanceof NodeEvent.Polled polled) {
+            polled.guests().stream()
                     .filter(guest -> guest.state() == GuestState.SAVED)
                     .map(GuestStatus::vm)
                     .forEach(vm -> lease.keeper()
@@ -315,18 +315,18 @@ public final class GuestKeeper {
         List<GuestStatus> before =
                 event instanceof NodeEvent.Polled ? core.facts().guests() : List.of();
         List<NodeDecision> decisions =
-                core.on(event instanceof NodeEvent.Polled looked ? turnOffs.withNotes(looked) : event, loop.instant());
-        if (event instanceof NodeEvent.Polled looked) {
-            poll.answered(looked, others.diskEffects());
-            lease.guestsAre(looked.guests());
+                core.on(event instanceof NodeEvent.Polled polled ? turnOffs.withNotes(polled) : event, loop.instant());
+        if (event instanceof NodeEvent.Polled polled) {
+            poll.answered(polled, others.diskEffects());
+            lease.guestsAre(polled.guests());
         }
         decisions.forEach(this::carryOut);
         if (isNews(event, decisions, before)) {
             others.changed();
         }
-        if (event instanceof NodeEvent.Polled looked) {
+        if (event instanceof NodeEvent.Polled polled) {
             hasReportedPoll = true;
-            lease.heldForLease(looked.guests()).forEach(vm -> give(new NodeEvent.HeldForLease(vm)));
+            lease.heldForLease(polled.guests()).forEach(vm -> give(new NodeEvent.HeldForLease(vm)));
         }
     }
 

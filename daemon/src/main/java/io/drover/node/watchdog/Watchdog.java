@@ -45,7 +45,7 @@ public final class Watchdog {
     private final String version;
     private final Log log;
     private final LeaseTurnOff turnOff;
-    private final WatchdogRules watch = new WatchdogRules();
+    private final WatchdogRules rules = new WatchdogRules();
     private final WatchdogDuty duties;
 
     private Duty before = Duty.NONE;
@@ -132,7 +132,7 @@ public final class Watchdog {
         if (isNewDuty) {
             // Do not wait for a list that was requested while the lease was valid.
             listing = 0;
-            duties.deadlines().ifPresent(watch::deadlinesAre);
+            duties.deadlines().ifPresent(rules::deadlinesAre);
             tell(duty);
             before = duty;
         }
@@ -140,7 +140,7 @@ public final class Watchdog {
             feeder.leaseLives(duties.deadlines(), now);
         }
         if (duty == Duty.NONE) {
-            watch.forget();
+            rules.forget();
             stoodAt = Optional.empty();
         } else {
             if (listing != 0 && now - listedAt >= LISTING_OVERDUE.toNanos()) {
@@ -149,7 +149,7 @@ public final class Watchdog {
             // A slow list request must not delay action on guests that are already known.
             act();
             // A hardware watchdog may not wait for the next listing.
-            if (watch.allStand()
+            if (rules.allStand()
                     && stoodAt.filter(at -> now - at < 2 * REST.toNanos()).isPresent()) {
                 feeder.feed();
             }
@@ -189,7 +189,7 @@ public final class Watchdog {
                 && duties.deadlines()
                         .filter(lease -> now - lease.killAt() < AFTERMATH.toNanos())
                         .isPresent();
-        boolean mayRun = duty != Duty.NONE && !isListingBroken && !watch.allStand();
+        boolean mayRun = duty != Duty.NONE && !isListingBroken && !rules.allStand();
         return isFencing || mayRun || isEnding ? BUSY : REST;
     }
 
@@ -254,7 +254,7 @@ public final class Watchdog {
         if (duties.at(loop.nanos()) != Duty.NONE) {
             // The last listing lacks guests that started after it, and a new watchdog process may never have had one.
             Set<VmId> unlisted = wereSeenStopped() ? Set.of() : restraint.foundByProcess();
-            watch.assume(Stream.concat(lastListed.stream(), unlisted.stream())
+            rules.assume(Stream.concat(lastListed.stream(), unlisted.stream())
                     .distinct()
                     .toList());
         }
@@ -271,9 +271,9 @@ public final class Watchdog {
     }
 
     private void listed(Map<VmId, CompletionStage<Boolean>> found, long askedAt) {
-        watch.listed(List.copyOf(found.keySet()), askedAt);
+        rules.listed(List.copyOf(found.keySet()), askedAt);
         found.forEach((vm, answer) -> loop.when(answer, (executes, failure) -> {
-            watch.found(vm, failure == null ? Optional.of(executes) : Optional.empty(), askedAt);
+            rules.found(vm, failure == null ? Optional.of(executes) : Optional.empty(), askedAt);
             if (failure != null) {
                 log.detail(() -> "vm " + vm + ": " + failure.getMessage());
             }
@@ -289,7 +289,7 @@ public final class Watchdog {
             loop.execute(() -> {
                 isActDue = false;
                 act();
-                if (duties.at(loop.nanos()) != Duty.NONE && watch.allStand()) {
+                if (duties.at(loop.nanos()) != Duty.NONE && rules.allStand()) {
                     duties.guestsHaveStopped();
                     page.setStillAt(loop.nanos());
                     stoodAt = Optional.of(loop.nanos());
@@ -300,7 +300,7 @@ public final class Watchdog {
 
     private void act() {
         long now = loop.nanos();
-        List<WatchdogRules.Act> acts = watch.acts(checkDuty(now), now);
+        List<WatchdogRules.Act> acts = rules.acts(checkDuty(now), now);
         if (acts.stream()
                         .anyMatch(act -> act instanceof WatchdogRules.Act.Hold || act instanceof WatchdogRules.Act.Save)
                 && !page.isHeld()) {
@@ -317,7 +317,7 @@ public final class Watchdog {
                         restraint.hold(vm, this::mayPause), (done, failure) -> held(vm, Optional.ofNullable(failure)));
             case WatchdogRules.Act.End end ->
                 loop.when(
-                        end.isForDisks() ? turnOff.forItsDisks(vm) : turnOff.ifRunning(vm, () -> !watch.stands(vm)),
+                        end.isForDisks() ? turnOff.forItsDisks(vm) : turnOff.ifRunning(vm, () -> !rules.stands(vm)),
                         (outcome, failure) -> {
                             if (failure == null) {
                                 ended(vm, outcome);
@@ -330,14 +330,14 @@ public final class Watchdog {
             case WatchdogRules.Act.ReadRequest _ ->
                 loop.when(
                         restraint.request(vm),
-                        (token, failure) -> watch.requestRead(
+                        (token, failure) -> rules.requestRead(
                                 vm, failure == null ? Optional.of(token) : Optional.empty(), loop.nanos()));
         }
     }
 
     private void saved(VmId vm, Optional<Throwable> failure) {
         if (failure.isPresent()) {
-            watch.notSaved(vm, loop.nanos());
+            rules.notSaved(vm, loop.nanos());
             log.detail(() -> "vm " + vm + " stays paused: " + failure.get().getMessage());
             return;
         }
@@ -348,7 +348,7 @@ public final class Watchdog {
 
     private void held(VmId vm, Optional<Throwable> failure) {
         if (failure.isPresent()) {
-            watch.notHeld(vm);
+            rules.notHeld(vm);
             log.detail(
                     () -> "vm " + vm + " could not be paused: " + failure.get().getMessage());
             return;
@@ -357,7 +357,7 @@ public final class Watchdog {
         page.setHeld(true);
         page.noteHeld(vm);
         page.setPaused(vm);
-        watch.held(vm, loop.nanos());
+        rules.held(vm, loop.nanos());
         actSoon();
         tell(
                 Severity.WARNING,
@@ -366,17 +366,17 @@ public final class Watchdog {
 
     private void ended(VmId vm, LeaseTurnOff.Outcome outcome) {
         switch (outcome) {
-            case SENT -> watch.ended(vm, loop.nanos());
-            case NOT_RUNNING -> watch.spared(vm, loop.nanos());
-            case WITHDRAWN -> watch.notEnded(vm, loop.nanos());
+            case SENT -> rules.ended(vm, loop.nanos());
+            case NOT_RUNNING -> rules.spared(vm, loop.nanos());
+            case WITHDRAWN -> rules.notEnded(vm, loop.nanos());
         }
     }
 
     private void notEnded(VmId vm, Throwable failure) {
-        if (!watch.isKillFailing(vm)) {
+        if (!rules.isKillFailing(vm)) {
             tell(Severity.ERROR, "vm " + vm + " could not be turned off: " + failure.getMessage());
         }
-        watch.notEnded(vm, loop.nanos());
+        rules.notEnded(vm, loop.nanos());
     }
 
     /**

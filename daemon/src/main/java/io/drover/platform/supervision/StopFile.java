@@ -27,18 +27,14 @@ public final class StopFile {
     public void listen(Runnable stop) throws IOException {
         boolean _ = SharedFiles.retrying(() -> Files.deleteIfExists(requested));
         new ProcessMark(listening).write(ProcessHandle.current());
-        Thread thread = new Thread(
-                () -> {
-                    while (!Files.exists(requested)) {
-                        if (!MonotonicClock.SYSTEM.sleep(POLL_EVERY)) {
-                            return;
-                        }
-                    }
-                    stop.run();
-                },
-                "drover-stop-file");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("drover-stop-file").daemon().start(() -> {
+            while (!Files.exists(requested)) {
+                if (!MonotonicClock.SYSTEM.sleep(POLL_EVERY)) {
+                    return;
+                }
+            }
+            stop.run();
+        });
     }
 
     /** Returns false for a process that is still starting, or that an agent up to 0.5.0 has left running. */

@@ -78,18 +78,14 @@ public final class DiskProbe {
     public void requireResponse(VmSpec vm) {
         CompletableFuture<Boolean> responded = new CompletableFuture<>();
         if (pending.add(vm.id())) {
-            Thread reader = new Thread(
-                    () -> {
-                        try {
-                            vm.disks().forEach(DiskProbe::read);
-                        } finally {
-                            pending.remove(vm.id());
-                            responded.complete(true);
-                        }
-                    },
-                    "disks-" + vm.id());
-            reader.setDaemon(true);
-            reader.start();
+            Thread.ofPlatform().name("disks-" + vm.id()).daemon().start(() -> {
+                try {
+                    vm.disks().forEach(DiskProbe::read);
+                } finally {
+                    pending.remove(vm.id());
+                    responded.complete(true);
+                }
+            });
         } else {
             responded.complete(false);
         }

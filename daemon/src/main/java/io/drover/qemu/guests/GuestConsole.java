@@ -104,9 +104,7 @@ public final class GuestConsole {
     }
 
     private boolean copy(SocketChannel socket, InputStream in, OutputStream out) {
-        Thread keys = new Thread(() -> sendKeys(in, socket), "console-input");
-        keys.setDaemon(true);
-        keys.start();
+        Thread.ofPlatform().name("console-input").daemon().start(() -> sendKeys(in, socket));
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
         try {
             while (socket.read(buffer.clear()) >= 0) {

@@ -120,8 +120,6 @@ public final class LeasePause {
     }
 
     private static void inBackground(QemuGuest guest, Runnable task) {
-        Thread thread = new Thread(task, "pause-" + guest.vm());
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("pause-" + guest.vm()).daemon().start(task);
     }
 }

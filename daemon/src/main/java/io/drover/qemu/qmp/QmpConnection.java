@@ -78,9 +78,7 @@ public final class QmpConnection implements AutoCloseable {
         UnixDomainSocketAddress address = UnixDomainSocketAddress.of(socket);
         try {
             QmpConnection connection = new QmpConnection(label, SocketChannel.open(StandardProtocolFamily.UNIX));
-            Thread reader = new Thread(() -> connection.run(address), "qmp-" + label);
-            reader.setDaemon(true);
-            reader.start();
+            Thread.ofPlatform().name("qmp-" + label).daemon().start(() -> connection.run(address));
             return connection;
         } catch (IOException e) {
             throw new HypervisorException(

@@ -8,7 +8,6 @@ import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,18 +39,13 @@ public final class Workers implements Executor, AutoCloseable {
 
     /** Creates a pool that starts a thread only if none is idle. All but one expire. */
     public Workers(String name, int threads) {
-        AtomicInteger number = new AtomicInteger();
         executor = new ThreadPoolExecutor(
                 1,
                 threads,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 backlog,
-                task -> {
-                    Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                },
+                Thread.ofPlatform().name(name + "-", 1).daemon().factory(),
                 backlog::keep);
     }
 

@@ -119,20 +119,20 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
                 .setPlannedFailover(request.getPlannedFailover());
         Consumer<FinishedStep> steps = step ->
                 out.accept(report.addSteps(TestFailoverCodec.toProto(step)).build());
-        Consumer<String> trial;
+        Consumer<String> test;
         if (request.getPlannedFailover()) {
             PlannedFailoverRehearsal planned = PlannedFailoverRehearsal.of(first, second);
-            trial = tag -> planned.run(tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps);
+            test = tag -> planned.run(tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps);
         } else {
             TestFailoverPlan plan = plan(request, first, second);
             report.setFolder(plan.folder());
-            trial = tag -> new TestFailoverSteps(
+            test = tag -> new TestFailoverSteps(
                             plan, tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps)
                     .run()
                     .forEach((node, result) -> report.addResults(TestFailoverCodec.toProto(node, result)));
         }
         if (!request.getContext().getDryRun()) {
-            run(request, List.of(first, second), trial);
+            run(request, List.of(first, second), test);
             conclude(request, report);
         }
         out.accept(report.build());
@@ -150,8 +150,8 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
                 request.hasWatch() ? Optional.of(Times.fromProto(request.getWatch())) : Optional.empty());
     }
 
-    /** @param trial takes the test failover's tag */
-    private void run(RehearseRequest request, List<RemoteTestFailoverHost> hosts, Consumer<String> trial) {
+    /** @param test takes the test failover's tag */
+    private void run(RehearseRequest request, List<RemoteTestFailoverHost> hosts, Consumer<String> test) {
         String why = request.getContext().getReason();
         tell(
                 request,
@@ -160,7 +160,7 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
         String tag = TestFailoverSteps.newTag();
         try (EventLoop signs = new EventLoop("drover-rehearsal", clock, Thread.NORM_PRIORITY)) {
             signs.every(SIGN_OF_LIFE, () -> hosts.forEach(host -> host.goOn(tag)));
-            trial.accept(tag);
+            test.accept(tag);
         }
     }
 

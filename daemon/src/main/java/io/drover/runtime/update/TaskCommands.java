@@ -98,11 +98,8 @@ final class TaskCommands implements HostTasks.Commands {
     }
 
     private static <T> CompletionStage<T> inBackground(Supplier<T> work) {
-        return CompletableFuture.supplyAsync(work, runnable -> {
-            Thread waiter = new Thread(runnable, "maintenance-command");
-            waiter.setDaemon(true);
-            waiter.start();
-        });
+        return CompletableFuture.supplyAsync(
+                work, Thread.ofPlatform().name("maintenance-command").daemon()::start);
     }
 
     private HostTasks.Outcome runToEnd(TaskJournal.Entry entry) {

@@ -129,12 +129,11 @@ public final class EnsembleServer {
         if (server.isManaged()) {
             PrivateFiles.write(files.secret(), membership.secret());
         } else {
-            Thread join = new Thread(
-                    () -> membership.stayMember(
-                            isNew, () -> member.getVotingView().containsKey((long) server.id())),
-                    "drover-zookeeper-join");
-            join.setDaemon(true);
-            join.start();
+            Thread.ofPlatform()
+                    .name("drover-zookeeper-join")
+                    .daemon()
+                    .start(() -> membership.stayMember(
+                            isNew, () -> member.getVotingView().containsKey((long) server.id())));
         }
         pollForLaterEra(member, forcing);
         purge.start();
@@ -159,11 +158,10 @@ public final class EnsembleServer {
                 exitOnDiskError(e);
             }
         };
-        var _ = Executors.newSingleThreadScheduledExecutor(task -> {
-                    Thread thread = new Thread(task, "drover-zookeeper-era");
-                    thread.setDaemon(true);
-                    return thread;
-                })
+        var _ = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
+                        .name("drover-zookeeper-era")
+                        .daemon()
+                        .factory())
                 .scheduleWithFixedDelay(poll, 1, 2, TimeUnit.SECONDS);
     }
 

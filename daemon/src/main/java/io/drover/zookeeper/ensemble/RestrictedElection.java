@@ -56,8 +56,8 @@ final class RestrictedElection implements Election {
     /** ZooKeeper's election has no time limit, so it runs on a thread that can be interrupted. */
     private @Nullable Vote abstain(Duration limit) throws InterruptedException, TimeoutException {
         FutureTask<Vote> outcome = new FutureTask<>(election::lookForLeader);
-        Thread thread = new Thread(outcome, "drover-zookeeper-abstain");
-        thread.setDaemon(true);
+        Thread thread =
+                Thread.ofPlatform().name("drover-zookeeper-abstain").daemon().unstarted(outcome);
         peer.setAbstaining(true);
         thread.start();
         try {

@@ -13,7 +13,7 @@ import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.ListWatchesRequest;
 import io.drover.proto.v1.ListWatchesResponse;
-import io.drover.proto.v1.Watch;
+import io.drover.proto.v1.StoredShift;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gathers the watches of three agents over gRPC. */
+/** Gathers the shifts of three agents over gRPC. */
 class GatheredShiftsTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00.000000500Z");
     private static final NodeId A = new NodeId("a");
@@ -70,9 +70,9 @@ class GatheredShiftsTest {
         return START.plus(Duration.ofHours(number));
     }
 
-    /** A watch of 300 KB, in whose first minute a VM is down. */
-    private static Watch watch(int from, int to) {
-        return Watch.newBuilder()
+    /** A shift of 300 KB, in whose first minute a VM is down. */
+    private static StoredShift shift(int from, int to) {
+        return StoredShift.newBuilder()
                 .setSince(Times.toProto(hour(from)))
                 .setUntil(Times.toProto(hour(to)))
                 .addLapses(Lapse.newBuilder()
@@ -85,23 +85,23 @@ class GatheredShiftsTest {
     }
 
     private ShiftFolder agent(NodeId node, int from, int to, boolean isOldVersion) throws IOException {
-        ShiftFolder watches = new ShiftFolder(folder.resolve(node.value()), () -> START);
-        IntStream.range(from, to).forEach(hour -> watches.add(watch(hour, hour + 1)));
+        ShiftFolder shifts = new ShiftFolder(folder.resolve(node.value()), () -> START);
+        IntStream.range(from, to).forEach(hour -> shifts.add(shift(hour, hour + 1)));
         String address = InProcessServerBuilder.generateName();
         servers.add(InProcessServerBuilder.forName(address)
                 .addService(new HistoryServiceGrpc.HistoryServiceImplBase() {
                     @Override
                     public void listWatches(ListWatchesRequest request, StreamObserver<ListWatchesResponse> out) {
-                        ListWatchesResponse page = watches.after(
+                        ListWatchesResponse page = shifts.after(
                                 Times.fromProto(request.getAfter()), isOldVersion ? List.of() : request.getKnownList());
-                        sent.addAndGet(page.getWatchesCount());
+                        sent.addAndGet(page.getShiftsCount());
                         Observers.answer(CompletableFuture.completedStage(page), out);
                     }
                 })
                 .build()
                 .start());
         channels.put(node, InProcessChannelBuilder.forName(address).build());
-        return watches;
+        return shifts;
     }
 
     private static List<Instant> outages(ShiftIndex index, int limit) {
@@ -132,7 +132,7 @@ class GatheredShiftsTest {
         assertThat(outages()).hasSize(20);
         assertThat(sent.getAndSet(0)).as("all, and two more first pages").isLessThanOrEqualTo(20 + 2 * 4);
 
-        own.add(watch(19, 21).toBuilder().clearLapses().build());
+        own.add(shift(19, 21).toBuilder().clearLapses().build());
 
         assertThat(outages()).hasSize(19);
         assertThat(sent).hasValue(1);
@@ -156,7 +156,7 @@ class GatheredShiftsTest {
     @Test
     void fullIndexKeepsTheNewestAndDoesNotAskForTheRestAgain() {
         ShiftIndex index = new ShiftIndex(100);
-        IntStream.range(0, 50).forEach(hour -> index.put(HistoryCodec.fromProto(watch(hour, hour + 1))));
+        IntStream.range(0, 50).forEach(hour -> index.put(HistoryCodec.fromProto(shift(hour, hour + 1))));
 
         assertThat(outages(index, 100)).hasSizeBetween(9, 11);
         assertThat(outages(index, 2)).containsExactly(hour(48), hour(49));

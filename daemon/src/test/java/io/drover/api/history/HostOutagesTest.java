@@ -9,7 +9,7 @@ import io.drover.model.history.RecordedOutages;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.Lapse;
-import io.drover.proto.v1.Watch;
+import io.drover.proto.v1.StoredShift;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -35,14 +35,14 @@ class HostOutagesTest {
     @CsvSource({"paused", "hung", "storage"})
     void aVmThatWasNotWorkingStillGoesDownWithItsHost(String cause) {
         Instant end = START.plusSeconds(900);
-        Watch watch = Watch.newBuilder()
+        StoredShift shift = StoredShift.newBuilder()
                 .setSince(Times.toProto(START))
                 .setUntil(Times.toProto(end))
                 .addLapses(lapse(cause, 100, 200))
                 .addLapses(lapse("host_lost", 200, 500))
                 .addLapses(lapse("not_started", 500, 520))
                 .build();
-        Uptimes uptimes = new Uptimes(StoredShifts.index(List.of(watch)), Set.of("db"), START, end, ZoneOffset.UTC);
+        Uptimes uptimes = new Uptimes(StoredShifts.index(List.of(shift)), Set.of("db"), START, end, ZoneOffset.UTC);
 
         assertThat(told(uptimes.outages().latest(10).ofLostHosts()))
                 .containsExactly(lapse("host_lost", 200, 520).build());
@@ -57,10 +57,10 @@ class HostOutagesTest {
                 .setUntil(Times.toProto(START.plusMillis(Math.round(toSecond * 1000))));
     }
 
-    private static List<Lapse> outages(Watch.Builder watch) {
+    private static List<Lapse> outages(StoredShift.Builder shift) {
         Instant end = START.plusSeconds(900);
-        watch.setSince(Times.toProto(START)).setUntil(Times.toProto(end));
-        return told(new Uptimes(StoredShifts.index(List.of(watch.build())), Set.of("db"), START, end, ZoneOffset.UTC)
+        shift.setSince(Times.toProto(START)).setUntil(Times.toProto(end));
+        return told(new Uptimes(StoredShifts.index(List.of(shift.build())), Set.of("db"), START, end, ZoneOffset.UTC)
                 .outages()
                 .latest(10)
                 .unplanned());
@@ -74,22 +74,22 @@ class HostOutagesTest {
 
     @Test
     void aHostThatAnEarlierReleasePresumedDeadIsUnknownTime() {
-        assertThat(outages(
-                        Watch.newBuilder().addLapses(lapse("unseen", 200, 280).setPresumedDown(true))))
+        assertThat(outages(StoredShift.newBuilder()
+                        .addLapses(lapse("unseen", 200, 280).setPresumedDown(true))))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"stopped, STOPPED", "unseen, UNKNOWN"})
     void anOutageSaysWhatEndedIt(String next, Ending ending) {
-        Watch watch = Watch.newBuilder()
+        StoredShift shift = StoredShift.newBuilder()
                 .setSince(Times.toProto(START))
                 .setUntil(Times.toProto(START.plusSeconds(900)))
                 .addLapses(lapse("host_lost", 100, 200))
                 .addLapses(lapse(next, 200, 900))
                 .build();
 
-        assertThat(Timelines.outagesOf(StoredShifts.index(List.of(watch)), Instant.MAX)
+        assertThat(Timelines.outagesOf(StoredShifts.index(List.of(shift)), Instant.MAX)
                         .orElseThrow()
                         .latest(1)
                         .unplanned())
@@ -99,69 +99,69 @@ class HostOutagesTest {
 
     @Test
     void aHostThatOutlivesItsAgentDoesNotFailWithItsLastReport() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("unseen", 200, 280).setHostAliveUntil(Times.toProto(START.plusSeconds(260))))
                 .addRuns(run("hv2", 0, 200).setEnd("host_lost"));
 
-        assertThat(outages(watch)).containsExactly(lapse("host_lost", 260, 280).build());
+        assertThat(outages(shift)).containsExactly(lapse("host_lost", 260, 280).build());
     }
 
     @Test
     void aStartWhoseReportIsHeldUpEndsTheOutage() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("host_lost", 200, 240).setBackOn("hv3"))
                 .addRuns(run("hv3", 230, 300));
 
-        assertThat(outages(watch))
+        assertThat(outages(shift))
                 .containsExactly(lapse("host_lost", 200, 230).setBackOn("hv3").build());
     }
 
     @Test
     void aMomentOnAWakingHostDoesNotSplitAnOutageThatChangesItsCauseThere() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("host_lost", 200, 220))
                 .addLapses(lapse("paused", 220, 240).setBackOn("hv3"));
-        List<Lapse> told = outages(watch);
+        List<Lapse> told = outages(shift);
         assertThat(told).hasSize(1);
 
-        watch.addRuns(run("hv2", 219.5, 219.501).setEnd("paused"));
+        shift.addRuns(run("hv2", 219.5, 219.501).setEnd("paused"));
 
-        assertThat(outages(watch)).isEqualTo(told);
+        assertThat(outages(shift)).isEqualTo(told);
     }
 
     @Test
     void aMomentOfWorkSplitsNoOutageThatOnlyTheHostsLogShows() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("unseen", 200, 260).setBackOn("hv2"))
                 .addRuns(run("hv2", 0, 200).setEnd("paused"))
                 .addRuns(run("hv2", 220, 220.3).setEnd("paused"))
                 .addRuns(run("hv2", 260, 880));
 
-        assertThat(outages(watch))
+        assertThat(outages(shift))
                 .containsExactly(lapse("paused", 200, 260).setBackOn("hv2").build());
     }
 
     @Test
     void anOutageEndsWithAStartAfterWhichTheAgentDies() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("host_lost", 200, 210))
                 .addLapses(lapse("unseen", 210, 260).setBackOn("hv3"))
                 .addRuns(run("hv3", 209.99, 209.99).setEnd("unseen"))
                 .addRuns(run("hv3", 260, 880));
 
-        assertThat(outages(watch))
+        assertThat(outages(shift))
                 .extracting(Lapse::getUntil)
                 .containsExactly(lapse("host_lost", 200, 210).getUntil());
     }
 
     @Test
     void momentsOfWorkCountOnceTheyAddUp() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("paused", 200, 260).setBackOn("hv2"))
                 .addRuns(run("hv2", 210, 211.5).setEnd("paused"))
                 .addRuns(run("hv2", 212, 213.5).setEnd("paused"));
 
-        assertThat(outages(watch))
+        assertThat(outages(shift))
                 .extracting(outage ->
                         Duration.between(Times.fromProto(outage.getSince()), Times.fromProto(outage.getUntil())))
                 .containsExactly(Duration.ofSeconds(10), Duration.ofMillis(500), Duration.ofMillis(46_500));
@@ -169,78 +169,78 @@ class HostOutagesTest {
 
     @Test
     void anOutageStaysAsItWasToldIfTheRunAfterItTurnsOutToBeAMoment() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("unseen", 200, 260).setBackOn("hv2"))
                 .addRuns(run("hv2", 0, 200).setEnd("paused"))
                 .addRuns(run("hv2", 220, 221));
-        Lapse told = outages(watch).get(0);
+        Lapse told = outages(shift).get(0);
 
-        watch.addRuns(run("hv2", 220, 221.5).setEnd("paused")).addRuns(run("hv2", 260, 880));
+        shift.addRuns(run("hv2", 220, 221.5).setEnd("paused")).addRuns(run("hv2", 260, 880));
 
-        assertThat(outages(watch)).hasSize(2).first().isEqualTo(told);
+        assertThat(outages(shift)).hasSize(2).first().isEqualTo(told);
     }
 
     @Test
     void theLogOfAHostThatTheVmHadJustLeftDoesNotRenameItsOutage() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("unseen", 200, 208))
                 .addLapses(lapse("host_lost", 208, 210).setBackOn("hv3"));
-        List<Lapse> told = outages(watch);
+        List<Lapse> told = outages(shift);
 
-        watch.addRuns(run("hv1", 0, 199).setEnd("host_lost"));
+        shift.addRuns(run("hv1", 0, 199).setEnd("host_lost"));
 
-        assertThat(outages(watch)).isEqualTo(told).hasSize(1);
+        assertThat(outages(shift)).isEqualTo(told).hasSize(1);
     }
 
     @Test
     void theCauseOfAnOutageDoesNotWaitForTheRestOfTheRunAfterIt() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("unseen", 190, 226))
                 .addLapses(lapse("host_lost", 226, 230))
                 .addRuns(run("hv2", 0, 200).setEnd("paused"))
                 .addRuns(run("hv3", 224, 227));
-        Lapse told = outages(watch).get(0);
+        Lapse told = outages(shift).get(0);
 
-        watch.addRuns(run("hv3", 224, 880));
+        shift.addRuns(run("hv3", 224, 880));
 
-        assertThat(outages(watch)).containsExactly(told);
+        assertThat(outages(shift)).containsExactly(told);
     }
 
     @Test
     void theRunThatEndsAnOutageIsNoMomentOfIt() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("paused", 200, 260).setBackOn("hv2"))
                 .addRuns(run("hv2", 210, 211.5).setEnd("paused"))
                 .addRuns(run("hv2", 258.5, 259.999));
 
-        assertThat(outages(watch))
+        assertThat(outages(shift))
                 .containsExactly(lapse("paused", 200, 260).setBackOn("hv2").build());
     }
 
     @Test
     void aLateReportOfTheReturnDoesNotMoveTheEndOfAnOutage() {
-        Watch.Builder watch = Watch.newBuilder()
+        StoredShift.Builder shift = StoredShift.newBuilder()
                 .addLapses(lapse("host_lost", 200, 230))
                 .addLapses(lapse("unseen", 230, 300))
                 .addRuns(run("hv3", 228.5, 880));
-        List<Lapse> told = outages(watch);
+        List<Lapse> told = outages(shift);
 
-        watch.setLapses(1, lapse("unseen", 230, 300).setBackOn("hv3"));
+        shift.setLapses(1, lapse("unseen", 230, 300).setBackOn("hv3"));
 
-        assertThat(outages(watch)).isEqualTo(told).hasSize(1);
+        assertThat(outages(shift)).isEqualTo(told).hasSize(1);
     }
 
     @Test
     void laterCopiesOfTheHostsLogsDoNotMoveAnOutage() {
-        Watch.Builder watch =
-                Watch.newBuilder().addLapses(lapse("host_lost", 200, 500)).addRuns(run("hv3", 230, 510));
-        List<Lapse> told = outages(watch);
+        StoredShift.Builder shift =
+                StoredShift.newBuilder().addLapses(lapse("host_lost", 200, 500)).addRuns(run("hv3", 230, 510));
+        List<Lapse> told = outages(shift);
         assertThat(told)
                 .containsExactly(lapse("host_lost", 200, 230).setBackOn("hv3").build());
 
         // The dead host had polled once more after its last report, and the other's clock has drifted.
-        watch.addRuns(run("hv2", 0, 200.8).setEnd("host_lost")).addRuns(run("hv3", 226, 880));
+        shift.addRuns(run("hv2", 0, 200.8).setEnd("host_lost")).addRuns(run("hv3", 226, 880));
 
-        assertThat(outages(watch)).isEqualTo(told);
+        assertThat(outages(shift)).isEqualTo(told);
     }
 }

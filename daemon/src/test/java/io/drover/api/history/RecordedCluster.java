@@ -14,7 +14,7 @@ import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.vm.GuestStatus;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.Watch;
+import io.drover.proto.v1.StoredShift;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
 /** Keeps the history of a {@link ClusterModel}, as its coordinators would. */
 public final class RecordedCluster {
     private final ClusterModel cluster;
-    private final Map<Timestamp, Watch> watches = new HashMap<>();
+    private final Map<Timestamp, StoredShift> shifts = new HashMap<>();
     private final Map<NodeId, GuestLog> logs = new HashMap<>();
-    private final ShiftRecorder watcher = new ShiftRecorder();
+    private final ShiftRecorder recorder = new ShiftRecorder();
 
     public RecordedCluster(ClusterModel cluster) {
         this.cluster = cluster;
@@ -39,13 +39,13 @@ public final class RecordedCluster {
     public void pass(int ticks) {
         for (int i = 0; i < ticks; i++) {
             cluster.tick();
-            watcher.poll(cluster.view(), cluster.now())
+            recorder.poll(cluster.view(), cluster.now())
                     .map(HistoryCodec::toProto)
-                    .ifPresent(watch -> watches.put(watch.getSince(), watch));
+                    .ifPresent(shift -> shifts.put(shift.getSince(), shift));
             cluster.hosts().values().stream()
                     .filter(FakeHost::isExecutingAnything)
                     .forEach(this::poll);
-            watcher.dueLogs().forEach(host -> fetch(host.value(), log(host)));
+            recorder.dueLogs().forEach(host -> fetch(host.value(), log(host)));
         }
     }
 
@@ -63,12 +63,12 @@ public final class RecordedCluster {
 
     /** The coordinator receives a host's log, whose clock is the same as its own. */
     void fetch(String host, GuestLog log) {
-        watcher.addLog(new NodeId(host), log.stored().log(), Duration.ZERO);
+        recorder.addLog(new NodeId(host), log.stored().log(), Duration.ZERO);
     }
 
     public Uptimes uptimes() {
         Set<String> current = cluster.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
-        return new Uptimes(StoredShifts.index(watches.values()), current, Instant.EPOCH, cluster.now(), ZoneOffset.UTC);
+        return new Uptimes(StoredShifts.index(shifts.values()), current, Instant.EPOCH, cluster.now(), ZoneOffset.UTC);
     }
 
     public GetStatusResponse status() {

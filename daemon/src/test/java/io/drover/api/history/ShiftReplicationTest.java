@@ -14,7 +14,7 @@ import io.drover.proto.v1.GetAvailabilityRequest;
 import io.drover.proto.v1.GetAvailabilityResponse;
 import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.ListWatchesRequest;
-import io.drover.proto.v1.Watch;
+import io.drover.proto.v1.StoredShift;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -120,10 +120,10 @@ class ShiftReplicationTest {
                     .collect(Collectors.toMap(other -> other.name, other -> other.channel));
         }
 
-        List<Watch> stored() {
+        List<StoredShift> stored() {
             return HistoryServiceGrpc.newBlockingStub(channel)
                     .listWatches(ListWatchesRequest.getDefaultInstance())
-                    .getWatchesList();
+                    .getShiftsList();
         }
 
         void stop() {
@@ -252,7 +252,7 @@ class ShiftReplicationTest {
     void damagedCopyIsFetchedAgain() throws IOException {
         term("hv1");
         term("hv2");
-        List<Watch> all = voter("hv3").stored();
+        List<StoredShift> all = voter("hv3").stored();
         long first = Times.fromProto(all.get(0).getSince()).toEpochMilli();
 
         Files.writeString(folder.resolve("hv3/availability/" + first + ".watch"), "");

@@ -33,9 +33,9 @@ import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.Lapse;
+import io.drover.proto.v1.StoredShift;
 import io.drover.proto.v1.VmAvailability;
 import io.drover.proto.v1.VmOutage;
-import io.drover.proto.v1.Watch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,12 +56,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the coordinators' watches make of a cluster's days. */
+/** What the coordinators' shifts make of a cluster's days. */
 class UptimeTest {
     private ClusterModel cluster =
             ClusterModel.of(3).running("web", "hv2", 4).running("db", "hv3", 4).ticks(4);
-    private final Map<Timestamp, Watch> watches = new HashMap<>();
-    private ShiftRecorder watcher = new ShiftRecorder();
+    private final Map<Timestamp, StoredShift> shifts = new HashMap<>();
+    private ShiftRecorder recorder = new ShiftRecorder();
 
     private final Map<NodeId, GuestLog> logs = new HashMap<>();
 
@@ -70,11 +70,11 @@ class UptimeTest {
             cluster.hosts().values().stream()
                     .filter(FakeHost::isExecutingAnything)
                     .forEach(this::poll);
-            watcher.poll(cluster.view(), cluster.now())
+            recorder.poll(cluster.view(), cluster.now())
                     .map(HistoryCodec::toProto)
-                    .ifPresent(watch -> watches.put(watch.getSince(), watch));
-            for (NodeId host : watcher.dueLogs()) {
-                watcher.addLog(host, log(host).stored().log(), Duration.between(hostTime(), cluster.now()));
+                    .ifPresent(shift -> shifts.put(shift.getSince(), shift));
+            for (NodeId host : recorder.dueLogs()) {
+                recorder.addLog(host, log(host).stored().log(), Duration.between(hostTime(), cluster.now()));
             }
         }
     }
@@ -116,11 +116,11 @@ class UptimeTest {
     }
 
     private Uptimes uptimes() {
-        Instant seen = watches.values().stream()
-                .map(watch -> Times.fromProto(watch.getUntil()))
+        Instant seen = shifts.values().stream()
+                .map(shift -> Times.fromProto(shift.getUntil()))
                 .reduce(Instant.MIN, TimeOrder::later);
         Set<String> current = cluster.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
-        return new Uptimes(StoredShifts.index(watches.values()), current, Instant.EPOCH, seen, ZoneOffset.UTC);
+        return new Uptimes(StoredShifts.index(shifts.values()), current, Instant.EPOCH, seen, ZoneOffset.UTC);
     }
 
     private static void assertLasts(com.google.protobuf.Duration found, Duration expected) {
@@ -135,7 +135,7 @@ class UptimeTest {
         cluster.host("hv2").powerOff();
         if (isCoordinatorLostToo) {
             cluster.skip(Duration.ofSeconds(8)).newCoordinator();
-            watcher = new ShiftRecorder();
+            recorder = new ShiftRecorder();
         }
         passUntilRunning("web", "hv2");
         Duration down = Duration.between(death, cluster.now());
@@ -239,9 +239,9 @@ class UptimeTest {
         cluster.skip(Duration.ofSeconds(30));
         Instant now = cluster.now();
         Timestamp elected = Times.toProto(now.minusSeconds(8));
-        watches.put(
+        shifts.put(
                 elected,
-                Watch.newBuilder()
+                StoredShift.newBuilder()
                         .setSince(elected)
                         .setUntil(Times.toProto(now))
                         .addLapses(Lapse.newBuilder()
@@ -286,9 +286,10 @@ class UptimeTest {
     }
 
     @Test
-    void aWatchOfVersion040IsReadWithAllItsOutages() {
+    void aShiftOfVersion040IsReadWithAllItsOutages() {
         Instant start = cluster.now().minusSeconds(1500);
-        Watch.Builder old = Watch.newBuilder().setSince(Times.toProto(start)).setUntil(Times.toProto(cluster.now()));
+        StoredShift.Builder old =
+                StoredShift.newBuilder().setSince(Times.toProto(start)).setUntil(Times.toProto(cluster.now()));
         for (int second = 0; second < 1500; second += 10) {
             old.addLapses(Lapse.newBuilder()
                     .setVm("web")
@@ -296,7 +297,7 @@ class UptimeTest {
                     .setSince(Times.toProto(start.plusSeconds(second)))
                     .setUntil(Times.toProto(start.plusSeconds(second + 2))));
         }
-        watches.put(old.getSince(), old.build());
+        shifts.put(old.getSince(), old.build());
         pass(Duration.ofSeconds(10));
 
         assertLasts(of("db").getAll().getUp(), Duration.ofSeconds(1510));
@@ -356,8 +357,8 @@ class UptimeTest {
         pass(Duration.ofSeconds(10));
         cluster.skip(Duration.ofHours(1)).newCoordinator();
         pass(Duration.ofSeconds(10));
-        List<Watch> all = watches.values().stream()
-                .sorted(Comparator.comparingLong(watch -> watch.getSince().getSeconds()))
+        List<StoredShift> all = shifts.values().stream()
+                .sorted(Comparator.comparingLong(shift -> shift.getSince().getSeconds()))
                 .toList();
         try (ShiftFolder first = new ShiftFolder(folder, cluster::now)) {
             first.extend(all.get(0), true);
@@ -368,10 +369,10 @@ class UptimeTest {
 
         ShiftFolder next = new ShiftFolder(folder, cluster::now);
 
-        assertThat(next.after(Instant.EPOCH, List.of()).getWatchesList()).isEqualTo(all);
-        assertThat(next.after(Times.fromProto(all.get(0).getUntil()), List.of()).getWatchesList())
+        assertThat(next.after(Instant.EPOCH, List.of()).getShiftsList()).isEqualTo(all);
+        assertThat(next.after(Times.fromProto(all.get(0).getUntil()), List.of()).getShiftsList())
                 .containsExactly(all.get(1));
-        assertThat(next.after(next.end(), List.of()).getWatchesList()).isEmpty();
+        assertThat(next.after(next.end(), List.of()).getShiftsList()).isEmpty();
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.api.history.StoredShifts;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Lapse;
+import io.drover.proto.v1.StoredShift;
 import io.drover.proto.v1.VmNames;
-import io.drover.proto.v1.Watch;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,8 @@ class VmMembershipsTest {
         return Instant.ofEpochSecond(second);
     }
 
-    private static Watch.Builder watch(int since, int until, String... members) {
-        return Watch.newBuilder()
+    private static StoredShift.Builder shift(int since, int until, String... members) {
+        return StoredShift.newBuilder()
                 .setSince(Times.toProto(at(since)))
                 .setUntil(Times.toProto(at(until)))
                 .setTracksRemovals(true)
@@ -26,15 +26,15 @@ class VmMembershipsTest {
 
     @Test
     void aDeposedCoordinatorUndoesNeitherARemovalNorAnAddition() {
-        Watch successor = watch(10, 100, "old")
+        StoredShift successor = shift(10, 100, "old")
                 .putRemoved("old", Times.toProto(at(20)))
                 .putAdded("new", Times.toProto(at(30)))
                 .build();
-        Watch deposed =
-                watch(11, 12, "old").addLapses(Lapse.newBuilder().setVm("old")).build();
+        StoredShift deposed =
+                shift(11, 12, "old").addLapses(Lapse.newBuilder().setVm("old")).build();
 
         ShiftIndex index = StoredShifts.index(
-                List.of(successor, deposed, watch(110, 120, "old", "new").build()));
+                List.of(successor, deposed, shift(110, 120, "old", "new").build()));
 
         assertThat(VmMemberships.of(index.vm("old"), index.shifts(), true).parts(at(20), at(110)))
                 .isEmpty();

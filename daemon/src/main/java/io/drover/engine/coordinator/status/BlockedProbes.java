@@ -10,7 +10,7 @@ import io.drover.model.node.HostEndpoint;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.report.NodeReport;
-import io.drover.model.report.ProbeTrial;
+import io.drover.model.report.PracticeProbe;
 import io.drover.model.text.Summaries;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,30 +28,30 @@ public final class BlockedProbes {
      * turns by the report's number, so that the response stays small and the coordinator remembers nothing. Those that
      * the sender has not tried come first.
      */
-    public static Optional<ProbeTrial> trialFor(
+    public static Optional<PracticeProbe> practiceProbeFor(
             NodeReport report, NodeId coordinator, Map<NodeId, NodeView.Heard> heard, Instant now) {
         if (!report.node().equals(coordinator)
                 && !report.lease().voters().members().contains(report.node())) {
             return Optional.empty();
         }
-        List<ProbeTrial> all = heard.values().stream()
+        List<PracticeProbe> all = heard.values().stream()
                 .filter(last -> !last.report().node().equals(report.node())
                         && now.isBefore(last.at().plus(NodeStates.SILENCE)))
                 .flatMap(last -> last.report().observer().stream()
-                        .map(host -> new ProbeTrial(last.report().node(), host.endpoints())))
-                .filter(trial -> !trial.endpoints().isEmpty())
-                .sorted(Comparator.comparing(ProbeTrial::node))
+                        .map(host -> new PracticeProbe(last.report().node(), host.endpoints())))
+                .filter(probe -> !probe.endpoints().isEmpty())
+                .sorted(Comparator.comparing(PracticeProbe::node))
                 .toList();
-        List<ProbeTrial> untried =
-                all.stream().filter(trial -> !hasTried(report, trial.node())).toList();
-        List<ProbeTrial> due = untried.isEmpty() ? all : untried;
+        List<PracticeProbe> untried =
+                all.stream().filter(probe -> !hasTried(report, probe.node())).toList();
+        List<PracticeProbe> due = untried.isEmpty() ? all : untried;
         return due.isEmpty() ? Optional.empty() : Optional.of(due.get(Math.floorMod(report.sequence(), due.size())));
     }
 
     private static boolean hasTried(NodeReport report, NodeId host) {
         return report.observer()
-                .filter(trials ->
-                        trials.answered().contains(host) || trials.unanswered().contains(host))
+                .filter(observer -> observer.answered().contains(host)
+                        || observer.unanswered().contains(host))
                 .isPresent();
     }
 

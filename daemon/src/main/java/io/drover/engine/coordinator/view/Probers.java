@@ -19,20 +19,20 @@ public final class Probers {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether a node's last trial was answered. The stored result counts until its agent has one of its own. */
+    /** Returns whether a node's last practice probe was answered. The stored result counts until its agent has one of its own. */
     public static boolean reaches(NodeView prober, NodeView host) {
-        Optional<ObserverReport> trials = prober.report().flatMap(NodeReport::observer);
-        if (trials.isPresent() && trials.get().answered().contains(host.id())) {
+        Optional<ObserverReport> observer = prober.report().flatMap(NodeReport::observer);
+        if (observer.isPresent() && observer.get().answered().contains(host.id())) {
             return true;
         }
         return host.record().host().reachedBy().contains(prober.id()) && !isBlocked(prober, host);
     }
 
-    /** Returns whether a node reports that its trials get no answer. */
+    /** Returns whether a node reports that its practice probes get no answer. */
     public static boolean isBlocked(NodeView prober, NodeView host) {
         return prober.report()
                 .flatMap(NodeReport::observer)
-                .filter(trials -> trials.unanswered().contains(host.id()))
+                .filter(observer -> observer.unanswered().contains(host.id()))
                 .isPresent();
     }
 }

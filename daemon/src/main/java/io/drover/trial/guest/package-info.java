@@ -1,5 +1,0 @@
-/** Writes the image of the demo guest, and reads what that guest has counted. */
-@NullMarked
-package io.drover.trial.guest;
-
-import org.jspecify.annotations.NullMarked;
