@@ -60,7 +60,7 @@ jobs:
     if: github.ref_type == 'tag'
     needs: version
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 240
     # The gate needs Debian's packages, and root for network namespaces, mounts and containers.
     container:
       image: debian:12
