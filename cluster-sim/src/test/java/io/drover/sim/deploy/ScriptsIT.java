@@ -2,6 +2,7 @@ package io.drover.sim.deploy;
 
 import io.drover.sim.lab.Needs;
 import io.drover.sim.lab.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the checks of what is not Java: shell scripts, the web UI's JavaScript, PowerShell and the workflows. */
@@ -29,6 +30,7 @@ class ScriptsIT {
     }
 
     @Test
+    @Tag("long")
     void theLaunchersWork() throws Exception {
         Script.passes(Script.CHECKOUT, "deploy/check-launchers");
     }
@@ -39,7 +41,13 @@ class ScriptsIT {
     }
 
     @Test
-    void powerShellParsesAndTheWindowsScriptsWorkAgainstAMock() throws Exception {
+    void powerShellParsesAndUsesDocumentedParameters() throws Exception {
+        Script.passes(Script.CHECKOUT, "deploy/check-powershell --parse");
+    }
+
+    @Test
+    @Tag("long")
+    void theWindowsScriptsWorkAgainstAMock() throws Exception {
         Script.passes(Script.CHECKOUT, "deploy/check-powershell --quick");
     }
 

@@ -2,6 +2,7 @@ package io.drover.sim.deploy;
 
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,9 +18,20 @@ class SeedsIT {
 
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
-    void aThousandHistoriesOfAllProfilesBreakNoPromise() throws Exception {
+    void threeHundredHistoriesOfAllProfilesBreakNoPromise() throws Exception {
+        play("900001..900300");
+    }
+
+    @Test
+    @Tag("long")
+    @Timeout(value = 120, unit = TimeUnit.MINUTES)
+    void norDoSevenHundredMore() throws Exception {
+        play("900301..901000");
+    }
+
+    private static void play(String seeds) throws Exception {
         Script.passes(
                 Script.CHECKOUT,
-                IN_IDLE_TIME + "deploy/bin/drover-sim fuzz --profile all --seeds 900001..901000 --no-shrink");
+                IN_IDLE_TIME + "deploy/bin/drover-sim fuzz --profile all --no-shrink --seeds " + seeds);
     }
 }

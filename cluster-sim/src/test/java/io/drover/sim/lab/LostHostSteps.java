@@ -87,6 +87,7 @@ interface LostHostSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 4)
     default void theWebUiOffersTheFailoverOnlyToAnAdministrator() throws Exception {
         loss().reach(Stage.QUORUM_FORCED);

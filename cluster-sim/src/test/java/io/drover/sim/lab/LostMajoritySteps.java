@@ -86,6 +86,7 @@ interface LostMajoritySteps extends OnJoinedHosts {
 
     /** It follows the departures only because fewer hosts start sooner. */
     @Test
+    @Tag("long")
     @Order(Journey.LAST + 2)
     default void aPowerCutOfAllHostsIsUnplannedDowntime() throws Exception {
         int ticks = ticks(DB).size();

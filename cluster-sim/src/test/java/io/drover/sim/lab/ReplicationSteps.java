@@ -28,6 +28,7 @@ interface ReplicationSteps extends ReplicaPairSteps {
     }
 
     @Test
+    @Tag("long")
     default void aTestOfAReplicaPassesAndLeavesNothingBehind() throws Exception {
         pair().awaitProtected();
         int guests = cluster().truth().vms().size();

@@ -86,6 +86,7 @@ interface WindowsPatchSteps {
     }
 
     @Test
+    @Tag("long")
     @Order(14)
     default void anUpdateIsScheduledAndCancelledAndSoIsAWindow() throws Exception {
         // The manual's hours would begin the update if the test ran during them.
