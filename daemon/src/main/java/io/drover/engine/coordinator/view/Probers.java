@@ -19,7 +19,7 @@ public final class Probers {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether a node's last practice probe was answered. The stored result counts until its agent has one of its own. */
+    /** Returns whether a node's last practice probe was answered. The stored result counts until it has a new one. */
     public static boolean reaches(NodeView prober, NodeView host) {
         Optional<ObserverReport> observer = prober.report().flatMap(NodeReport::observer);
         if (observer.isPresent() && observer.get().answered().contains(host.id())) {
