@@ -31,6 +31,7 @@ final class StartQueue {
     /** How long free slots are kept for VMs whose records are being read. */
     private static final Duration READS = Duration.ofMillis(500);
 
+    /** A poll reads every guest, so one after each start takes quadratic time. With up to this many, that is cheap. */
     private static final int LONG = 32;
 
     private final CoreState core;

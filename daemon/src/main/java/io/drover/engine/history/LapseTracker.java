@@ -11,6 +11,7 @@ import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
+import io.drover.model.windows.WindowsCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -150,7 +151,8 @@ final class LapseTracker {
             Optional<Duration> byVoters = view.node(new NodeId(open.host))
                     .filter(node -> VmWork.mayOutliveAgent(vm, node, view))
                     .flatMap(node -> VmWork.sinceSignOfLife(node, view));
-            Optional<Duration> byWindows = Optional.of(RoleWork.HEARTBEATS).filter(_ -> RoleWork.isOnline(vm, windows));
+            Optional<Duration> byWindows =
+                    Optional.of(WindowsCluster.HEARTBEATS).filter(_ -> RoleWork.isOnline(vm, windows));
             Instant unbrokenUntil = TimeOrder.later(hostAliveAt, open.since).plus(UnseenTime.TOLERANCE);
             Stream.concat(byVoters.stream(), byWindows.stream())
                     .map(now::minus)
@@ -337,7 +339,7 @@ final class LapseTracker {
         boolean isUnconfirmed = lapse.isEmpty() && now.isAfter(confirmedAt.plus(CONFIRMATION_AGE_MAX));
         // While the signs go on, each poll would change the lapse.
         boolean haveSignsEnded = hasOutlivedFence
-                || now.isAfter(hostAliveAt.plus(RoleWork.HEARTBEATS).plus(ShiftRecorder.GAP_MAX));
+                || now.isAfter(hostAliveAt.plus(WindowsCluster.HEARTBEATS).plus(ShiftRecorder.GAP_MAX));
         return (isUnconfirmed ? Optional.of(unconfirmed()) : lapse)
                 .map(open -> new Lapse(
                         id.value(),

@@ -11,7 +11,6 @@ import io.drover.model.report.GuestReport;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -19,8 +18,6 @@ import java.util.Optional;
 
 /** Says what a Windows failover cluster adds to {@link VmWork} for a monitored role, whose record lags behind. Pure. */
 final class RoleWork {
-    /** Windows counts on a node for at most this long after its last heartbeat, by default. */
-    static final Duration HEARTBEATS = Duration.ofSeconds(20);
 
     private RoleWork() {}
 

@@ -13,6 +13,7 @@ import io.drover.model.history.LostGuest;
 import io.drover.model.problem.Fault;
 import io.drover.model.report.NodeReport;
 import io.drover.model.text.Summaries;
+import io.drover.model.windows.WindowsCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -90,7 +91,7 @@ public final class SurvivorEvents {
 
     private void recordLoss(String role, NodeId host, Instant now) {
         Optional<Instant> aliveUntil =
-                Optional.ofNullable(countedAt.get(host)).map(at -> at.minus(RoleWork.HEARTBEATS));
+                Optional.ofNullable(countedAt.get(host)).map(at -> at.minus(WindowsCluster.HEARTBEATS));
         losses.accept(new LostGuest(role, host.value(), now, aliveUntil));
     }
 

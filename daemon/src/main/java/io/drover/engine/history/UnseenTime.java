@@ -4,6 +4,7 @@ import io.drover.model.TimeOrder;
 import io.drover.model.event.OutageCause;
 import io.drover.model.history.GuestRun;
 import io.drover.model.history.LostGuest;
+import io.drover.model.windows.WindowsCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -232,7 +233,8 @@ final class UnseenTime {
     private boolean hadFallenSilent(String host, PeriodMap.Part<DownReason> gap) {
         return Optional.ofNullable(signsOf(host).floor(gap.to()))
                 .filter(last -> last.isAfter(gap.from().minus(TOLERANCE)))
-                .filter(last -> last.plus(RoleWork.HEARTBEATS).plus(TOLERANCE).isBefore(gap.to()))
+                .filter(last ->
+                        last.plus(WindowsCluster.HEARTBEATS).plus(TOLERANCE).isBefore(gap.to()))
                 .isPresent();
     }
 

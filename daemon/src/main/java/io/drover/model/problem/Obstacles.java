@@ -396,6 +396,11 @@ public final class Obstacles {
                 .at(host);
     }
 
+    public static Obstacle arrivalsFirst(NodeId host) {
+        return of(ObstacleKind.NO_SLOT, "", "the free memory of " + host + " is known once its migrations end", WAIT)
+                .at(host);
+    }
+
     public static Obstacle slotsKept() {
         return of(
                 ObstacleKind.NO_SLOT, "", "the cluster's remaining migration slots are reserved for other nodes", WAIT);

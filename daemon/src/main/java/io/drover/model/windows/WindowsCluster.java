@@ -3,6 +3,7 @@ package io.drover.model.windows;
 import io.drover.model.VmId;
 import io.drover.model.text.Printable;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -30,6 +31,9 @@ public record WindowsCluster(
         String trouble,
         boolean keepsOnlyRoles)
         implements WindowsClusterBuilder.With {
+
+    /** Windows counts on a node for at most this long after its last heartbeat, by default. */
+    public static final Duration HEARTBEATS = Duration.ofSeconds(20);
 
     /** A node, by its computer name, in which case does not matter. */
     public record Node(String name, WindowsNodeState state) {}

@@ -45,6 +45,7 @@ public final class RoleNotes {
     /** A new coordinator waits for the reports of all hosts before it notes what they run. */
     private static final Duration FIRST_ROUNDS = Duration.ofSeconds(10);
 
+
     private final Round round;
     private final ClusterView view;
     private final WindowsClusters windows;
@@ -124,7 +125,19 @@ public final class RoleNotes {
                 state.isPaused() && roles.isEmpty(),
                 answer.isPresent() ? bootId() : before.bootId(),
                 answer.isEmpty() && before.isIsolated(),
-                answer.isPresent() ? view.findings().self().equals(Optional.of(host.id())) : before.isCoordinator());
+                answer.isPresent()
+                        ? view.findings().self().equals(Optional.of(host.id()))
+                        : mayHaveDiedAsCoordinator());
+    }
+
+    /**
+     * Returns whether the host's death may have ended the last coordinator's term. A node that Windows still counts on
+     * long afterwards has outlived its agent, so its roles can leave live while there is no coordinator.
+     */
+    private boolean mayHaveDiedAsCoordinator() {
+        Instant learnedAt = view.findings().knownSince().getOrDefault(host.id(), view.now());
+        return before.isCoordinator()
+                && view.now().isBefore(learnedAt.plus(WindowsCluster.HEARTBEATS));
     }
 
     private WindowsNotes whileOut(WindowsNodeState state) {

@@ -103,10 +103,18 @@ public final class JointPlan {
                                 .map(node -> demand.narrowedTo(node, hosts))
                                 .orElse(demand))
                         .toList());
-        if (!kept.left().isEmpty() && !placed(kept).containsAll(placed(RoomMaking.plan(round, settled, leaving)))) {
+        List<Solution.Placed> places = new ArrayList<>(kept.placed());
+        for (Demand demand : kept.left()) {
+            // A host understates its free memory while VMs arrive, so only a later round can tell that it is full.
+            Optional.ofNullable(previewed.get(demand.first().id()))
+                    .filter(node -> demand.only().contains(node) && round.migrationsOf(node) > 0)
+                    .ifPresent(node -> places.add(new Solution.Placed(demand, node)));
+        }
+        boolean isWhole = places.size() == leaving.size();
+        if (!isWhole && !placed(kept).containsAll(placed(RoomMaking.plan(round, settled, leaving)))) {
             return false;
         }
-        kept.placed().forEach(placed -> reserve(round, placed));
+        places.forEach(placed -> reserve(round, placed));
         return true;
     }
 

@@ -74,7 +74,7 @@ public final class MovePlanner {
                         .isEmpty();
     }
 
-    /** Chooses a target. It is the reserved one, unless that has no room and none is being made. */
+    /** Chooses a target. It is the reserved one, unless that is known to have no room and none is being made. */
     private static Decision choose(
             Round round,
             List<Host> offered,
@@ -97,6 +97,9 @@ public final class MovePlanner {
                 && Destinations.toMove(round, hosts, vm, source, List.of(), reserved) instanceof Choice.Chosen there) {
             String why = reserved.equals(step.previewed()) ? "as previewed" : Destinations.RESERVED;
             return new Target(there.target(), operation.target().isPresent() ? there.why() : why);
+        }
+        if (reserved.isPresent() && reserved.equals(step.previewed()) && round.migrationsOf(reserved.get()) > 0) {
+            return new Blocked(Obstacles.arrivalsFirst(reserved.get()));
         }
         if (reserved.isPresent() && isRoomComing(round, vm.id())) {
             return new Blocked(Obstacles.roomComing(vm.id(), reserved.get()));
