@@ -100,7 +100,8 @@ final class HypervHosts {
         Deadline end = MonotonicClock.SYSTEM.in(START_TIMEOUT);
         while (!end.isOver() && process.isAlive() && MonotonicClock.SYSTEM.sleep(POLL_EVERY)) {
             String text = Files.readString(addressFile(directory));
-            if (text.strip().endsWith("}")) {
+            // Only the outermost brace is not indented, so the emulator has written all of it.
+            if (text.stripTrailing().endsWith("\n}")) {
                 return read(new ObjectMapper().readTree(text), keytab);
             }
         }

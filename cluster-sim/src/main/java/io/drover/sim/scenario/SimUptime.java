@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs the daemon's availability history on what simulated agents know. It only reads, so it does not change a run.
- * Watches are recorded in true time, so that they can be compared with the ground truth, and none is ever lost.
+ * Shifts are recorded in true time, so that they can be compared with the ground truth, and none is ever lost.
  */
 final class SimUptime implements Checks.UptimeFigures {
     /** Updates are further apart only if the simulator has skipped idle time. */
@@ -52,14 +52,14 @@ final class SimUptime implements Checks.UptimeFigures {
 
     private final SimCluster cluster;
     private final Map<NodeId, Recorder> recorders = new TreeMap<>();
-    private final Map<WatchId, Shift> watches = new LinkedHashMap<>();
+    private final Map<ShiftId, Shift> shifts = new LinkedHashMap<>();
     private final Map<NodeId, Instant> heardUntil = new HashMap<>();
     private final Map<NodeId, NavigableSet<Long>> polls = new HashMap<>();
     private final NavigableSet<Instant> changes = new TreeSet<>();
     private Optional<ClusterView> latestView = Optional.empty();
     private Instant now = Instant.EPOCH;
 
-    private record WatchId(NodeId coordinator, Instant since) {}
+    private record ShiftId(NodeId coordinator, Instant since) {}
 
     SimUptime(SimCluster cluster) {
         this.cluster = cluster;
@@ -103,14 +103,14 @@ final class SimUptime implements Checks.UptimeFigures {
 
     @Override
     public Optional<Report> report() {
-        if (watches.isEmpty()) {
+        if (shifts.isEmpty()) {
             return Optional.empty();
         }
         Set<String> current = cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .map(vm -> vm.id().value())
                 .collect(Collectors.toSet());
-        Instant seen = watches.values().stream().map(Shift::until).reduce(Instant.EPOCH, TimeOrder::later);
-        ShiftIndex index = ShiftIndex.of(watches.values());
+        Instant seen = shifts.values().stream().map(Shift::until).reduce(Instant.EPOCH, TimeOrder::later);
+        ShiftIndex index = ShiftIndex.of(shifts.values());
         // What only the logs of the survivors show is final once a coordinator has stored it.
         boolean isStored = cluster.coordinator().isPresent();
         if (!isStored) {
@@ -191,7 +191,7 @@ final class SimUptime implements Checks.UptimeFigures {
     private final class Recorder {
         private final SimAgent agent;
         private final GuestLog log;
-        private final ShiftRecorder watcher = new ShiftRecorder();
+        private final ShiftRecorder recorder = new ShiftRecorder();
         private final Map<NodeId, Instant> heardSince = new HashMap<>();
         private final SurvivorEvents survivor;
         private Optional<LastKnown> known = Optional.empty();
@@ -257,12 +257,12 @@ final class SimUptime implements Checks.UptimeFigures {
                     && cluster.coordinator().equals(Optional.of(agent))) {
                 Instant end = now.minusMillis(2);
                 while (viewedAt.isBefore(end)) {
-                    watch(lastView.orElseThrow(), TimeOrder.earlier(end, viewedAt.plus(SKIP)));
+                    poll(lastView.orElseThrow(), TimeOrder.earlier(end, viewedAt.plus(SKIP)));
                 }
             }
         }
 
-        private void watch(ClusterView view, Instant at) {
+        private void poll(ClusterView view, Instant at) {
             if (at.isAfter(viewedAt.plus(FETCH.dividedBy(2)))) {
                 // No log is fetched without views.
                 heardSince.clear();
@@ -270,12 +270,12 @@ final class SimUptime implements Checks.UptimeFigures {
             lastView = Optional.of(view);
             latestView = lastView;
             viewedAt = at;
-            watcher.poll(view, at)
-                    .ifPresent(watch -> watches.put(new WatchId(agent.machine().id(), watch.since()), watch));
-            for (NodeId host : watcher.dueLogs()) {
+            recorder.poll(view, at)
+                    .ifPresent(shift -> shifts.put(new ShiftId(agent.machine().id(), shift.since()), shift));
+            for (NodeId host : recorder.dueLogs()) {
                 Optional.ofNullable(recorders.get(host))
-                        .ifPresent(
-                                other -> watcher.addLog(host, other.log.stored().log(), Duration.ZERO));
+                        .ifPresent(other ->
+                                recorder.addLog(host, other.log.stored().log(), Duration.ZERO));
             }
         }
 
@@ -284,7 +284,7 @@ final class SimUptime implements Checks.UptimeFigures {
                 return;
             }
             shownAt = instant(agent.lastViewAt());
-            watch(view, TimeOrder.later(viewedAt, shownAt));
+            poll(view, TimeOrder.later(viewedAt, shownAt));
             view.nodes().values().forEach(node -> noteContact(node, view));
         }
 

@@ -45,7 +45,6 @@ public final class RoleNotes {
     /** A new coordinator waits for the reports of all hosts before it notes what they run. */
     private static final Duration FIRST_ROUNDS = Duration.ofSeconds(10);
 
-
     private final Round round;
     private final ClusterView view;
     private final WindowsClusters windows;
@@ -136,8 +135,7 @@ public final class RoleNotes {
      */
     private boolean mayHaveDiedAsCoordinator() {
         Instant learnedAt = view.findings().knownSince().getOrDefault(host.id(), view.now());
-        return before.isCoordinator()
-                && view.now().isBefore(learnedAt.plus(WindowsCluster.HEARTBEATS));
+        return before.isCoordinator() && view.now().isBefore(learnedAt.plus(WindowsCluster.HEARTBEATS));
     }
 
     private WindowsNotes whileOut(WindowsNodeState state) {
