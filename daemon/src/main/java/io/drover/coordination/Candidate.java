@@ -4,6 +4,7 @@ import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeHome;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeRecordBuilder;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -22,15 +23,13 @@ import java.util.Optional;
  * @param released the incarnation that the cluster can do without: it is fenced or has left, has lost its highly
  *     available VMs, and its vote is not needed; 0 if none
  */
+@RecordBuilder
 public record Candidate(
-        NodeRecord first, boolean isSameRun, Optional<String> replaces, boolean isRenamed, long released) {
+        NodeRecord first, boolean isSameRun, Optional<String> replaces, boolean isRenamed, long released)
+        implements CandidateBuilder.With {
     /** Creates a candidate that knows nothing about the VMs of another host with its name. */
     public Candidate(NodeRecord first, boolean isSameRun, Optional<String> replaces, boolean isRenamed) {
         this(first, isSameRun, replaces, isRenamed, 0);
-    }
-
-    public Candidate withReleased(long incarnation) {
-        return new Candidate(first, isSameRun, replaces, isRenamed, incarnation);
     }
 
     /** Returns a candidate that replaces any earlier agent with the same folder. */

@@ -1,5 +1,6 @@
 package io.drover.hypervisor;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param isQemu whether the hypervisor is QEMU, which takes a guest's machine from its record
  * @param bootedAt when the host has booted, by its own clock; empty if the hypervisor does not say
  */
+@RecordBuilder
 public record HostFacts(
         long memory,
         int cpus,
@@ -26,7 +28,8 @@ public record HostFacts(
         List<String> networks,
         String version,
         boolean isQemu,
-        Optional<Instant> bootedAt) {
+        Optional<Instant> bootedAt)
+        implements HostFactsBuilder.With {
     public HostFacts {
         cpuFeatures = List.copyOf(cpuFeatures);
         networks = List.copyOf(networks);
@@ -42,10 +45,5 @@ public record HostFacts(
             List<String> networks,
             String version) {
         this(memory, cpus, cpuFeatures, machine, transport, networks, version, false, Optional.empty());
-    }
-
-    /** Returns a copy that says when the host has booted. */
-    public HostFacts withBootedAt(Optional<Instant> at) {
-        return new HostFacts(memory, cpus, cpuFeatures, machine, transport, networks, version, isQemu, at);
     }
 }

@@ -5,6 +5,7 @@ import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.Vitals;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
  * @param replicationRole its part in Hyper-V Replica
  * @param uptime UpTime, whose unit is not documented; empty if unknown
  */
+@RecordBuilder
 public record SystemFacts(
         String guid,
         VmId vm,
@@ -44,7 +46,8 @@ public record SystemFacts(
         int load,
         int cpus,
         ReplicationRole replicationRole,
-        OptionalLong uptime) {
+        OptionalLong uptime)
+        implements SystemFactsBuilder.With {
     private static final int MIGRATING = 32774;
     private static final int STORAGE_LOST = 3;
     private static final int CRITICAL_IO = 32795;
@@ -78,25 +81,6 @@ public record SystemFacts(
 
     public SystemFacts {
         status = List.copyOf(status);
-    }
-
-    SystemFacts withMemory(long bytes) {
-        return new SystemFacts(
-                guid,
-                vm,
-                name,
-                enabledState,
-                word,
-                isPaused,
-                bytes,
-                available,
-                status,
-                health,
-                heartbeat,
-                load,
-                cpus,
-                replicationRole,
-                uptime);
     }
 
     /** Returns the bytes the guest needs: the host's figure for dynamic memory, otherwise the assigned memory. */

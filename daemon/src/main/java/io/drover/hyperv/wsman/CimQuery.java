@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.stream.Collectors;
 
@@ -11,7 +12,9 @@ import java.util.stream.Collectors;
  * @param batch the rows requested at a time, at least 1; a host may send fewer
  * @param endsAtLimit whether the listing ends at the row limit, instead of failing there
  */
-public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batch, boolean endsAtLimit) {
+@RecordBuilder
+public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batch, boolean endsAtLimit)
+        implements CimQueryBuilder.With {
     /** More objects of one class than any host has. */
     public static final int ROWS_MAX = 10_000;
 
@@ -68,21 +71,9 @@ public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batc
                         + " ResultClass=" + result.name());
     }
 
-    public CimQuery withRowsMax(int rows) {
-        return new CimQuery(namespace, wql, rows, batch, endsAtLimit);
-    }
-
     /** Returns the query for at most this many rows, in the host's order. */
     public CimQuery first(int rows) {
-        return new CimQuery(namespace, wql, rows, batch, true);
-    }
-
-    public CimQuery withWql(String text) {
-        return new CimQuery(namespace, text, rowsMax, batch, endsAtLimit);
-    }
-
-    public CimQuery withBatch(int rows) {
-        return new CimQuery(namespace, wql, rowsMax, rows, endsAtLimit);
+        return with().rowsMax(rows).endsAtLimit(true).build();
     }
 
     /** Returns a time as a WQL literal. */

@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /**
@@ -13,6 +14,7 @@ import java.time.Duration;
  * @param depth element nesting in a response, at least 1
  * @param elements elements per response, at least 1
  */
+@RecordBuilder
 public record WsmanLimits(
         int connections,
         Duration connectTimeout,
@@ -20,7 +22,8 @@ public record WsmanLimits(
         int envelopeBytes,
         int answerBytes,
         int depth,
-        int elements) {
+        int elements)
+        implements WsmanLimitsBuilder.With {
     /** The defaults. */
     public static final WsmanLimits USUAL =
             new WsmanLimits(4, Duration.ofSeconds(5), Duration.ofSeconds(60), 153_600, 4 << 20, 32, 100_000);
@@ -38,13 +41,5 @@ public record WsmanLimits(
             throw new IllegalArgumentException("connectTimeout " + connectTimeout + ", operationTimeout "
                     + operationTimeout + " (expected: > PT0S)");
         }
-    }
-
-    public WsmanLimits withConnections(int number) {
-        return new WsmanLimits(number, connectTimeout, operationTimeout, envelopeBytes, answerBytes, depth, elements);
-    }
-
-    public WsmanLimits withAnswerBytes(int bytes) {
-        return new WsmanLimits(connections, connectTimeout, operationTimeout, envelopeBytes, bytes, depth, elements);
     }
 }

@@ -1,6 +1,7 @@
 package io.drover.hyperv.wsman;
 
 import io.drover.platform.remote.RemoteText;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -15,13 +16,15 @@ import javax.net.ssl.SSLContext;
  *     network path
  * @param isOwnHost whether the endpoint names this host, which is then reached on loopback where it listens there
  */
+@RecordBuilder
 public record WsmanSettings(
         URI endpoint,
         WsmanAuthentication authentication,
         Optional<SSLContext> tls,
         boolean unsafePlainHttp,
         WsmanLimits limits,
-        boolean isOwnHost) {
+        boolean isOwnHost)
+        implements WsmanSettingsBuilder.With {
     /** The path on which Windows listens. */
     public static final String PATH = "/wsman";
 
@@ -71,10 +74,6 @@ public record WsmanSettings(
     /** Returns whether the key of the login encrypts the messages, because there is no TLS. */
     boolean isSealed() {
         return endpoint.getScheme().equals("http") && !(authentication instanceof WsmanAuthentication.Basic);
-    }
-
-    public WsmanSettings withLimits(WsmanLimits other) {
-        return new WsmanSettings(endpoint, authentication, tls, unsafePlainHttp, other, isOwnHost);
     }
 
     private static boolean isAddress(String host) {

@@ -42,16 +42,11 @@ public record GuestRun(
 
     /** Returns this run by a clock that is ahead by so much. */
     public GuestRun shifted(Duration by) {
-        return new GuestRun(
-                vm,
-                since.plus(by),
-                until.plus(by),
-                end,
-                host,
-                guestId,
-                definition,
-                bootedAt.map(at -> at.plus(by)),
-                earliestStart.map(at -> at.plus(by)),
-                offSince.map(at -> at.plus(by)));
+        return with().since(since.plus(by))
+                .until(until.plus(by))
+                .bootedAt(bootedAt.map(at -> at.plus(by)))
+                .earliestStart(earliestStart.map(at -> at.plus(by)))
+                .offSince(offSince.map(at -> at.plus(by)))
+                .build();
     }
 }

@@ -7,6 +7,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
  * @param isPlanned whether it is a normal part of a rolling update or a planned failover, of which nobody is notified
  * @param ownToDo what to do, if that is not what its remedy usually stands for
  */
+@RecordBuilder
 public record Fault(
         FaultKind kind,
         String subject,
@@ -30,7 +32,8 @@ public record Fault(
         FaultRemedy remedy,
         String text,
         boolean isPlanned,
-        Optional<Remedy> ownToDo) {
+        Optional<Remedy> ownToDo)
+        implements FaultBuilder.With {
     private static final int LINE_MAX = 500;
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
@@ -67,15 +70,15 @@ public record Fault(
     }
 
     public Fault because(Cause cause) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, ownToDo);
+        return withCause(cause);
     }
 
     public Fault affecting(List<NodeId> nodes, List<VmId> vms) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, ownToDo);
+        return with().nodes(nodes).vms(vms).build();
     }
 
     public Fault withRemedy(FaultRemedy remedy) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, Optional.empty());
+        return with().remedy(remedy).ownToDo(Optional.empty()).build();
     }
 
     /** Says what to do in this case. An empty remedy changes nothing. */
@@ -89,12 +92,8 @@ public record Fault(
         return ownToDo.orElseGet(() -> remedy.toDo(this));
     }
 
-    public Fault withText(String text) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, ownToDo);
-    }
-
     public Fault planned(boolean isPlanned) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, ownToDo);
+        return withIsPlanned(isPlanned);
     }
 
     /** Returns the severity that the status, the web UI, events and notifications all show. */

@@ -1,6 +1,7 @@
 package io.drover.model.problem;
 
 import io.drover.model.remedy.Remedy;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,7 +11,9 @@ import java.util.stream.Stream;
  * @param what what happened, naming the object and the value
  * @param remedies what to do about it, best first
  */
-public record RequestError(ErrorKind kind, RefusalCode code, String what, String why, List<Remedy> remedies) {
+@RecordBuilder
+public record RequestError(ErrorKind kind, RefusalCode code, String what, String why, List<Remedy> remedies)
+        implements RequestErrorBuilder.With {
     public RequestError {
         remedies = remedies.stream().filter(remedy -> !remedy.isEmpty()).toList();
     }
@@ -32,11 +35,7 @@ public record RequestError(ErrorKind kind, RefusalCode code, String what, String
                 Stream.concat(Stream.of(best), Stream.of(others)).toList());
     }
 
-    public RequestError withRemedies(List<Remedy> remedies) {
-        return new RequestError(kind, code, what, why, remedies);
-    }
-
     public RequestError coded(RefusalCode code) {
-        return new RequestError(kind, code, what, why, remedies);
+        return withCode(code);
     }
 }

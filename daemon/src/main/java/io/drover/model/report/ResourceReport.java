@@ -24,7 +24,8 @@ public record ResourceReport(
         int cpus,
         double cpuLoad,
         List<String> networks,
-        Map<VmId, Double> guestLoads) {
+        Map<VmId, Double> guestLoads)
+        implements ResourceReportBuilder.With {
 
     public ResourceReport {
         networks = List.copyOf(networks);
@@ -38,9 +39,5 @@ public record ResourceReport(
             busy += load;
         }
         return busy / Math.max(1, cpus);
-    }
-
-    ResourceReport withGuestLoads(Map<VmId, Double> loads) {
-        return new ResourceReport(memoryTotal, memoryAvailable, cpus, cpuLoad, networks, loads);
     }
 }

@@ -3,6 +3,7 @@ package io.drover.model.settings;
 import io.drover.model.VmId;
 import io.drover.model.text.Summaries;
 import io.drover.model.text.Words;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,7 +18,9 @@ import java.util.stream.Collectors;
  * @param enforced if true, a VM waits rather than break the rule; otherwise the rule is best effort
  * @param scope whether it is about hosts, racks or sites
  */
-public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enforced, RuleScope scope) {
+@RecordBuilder
+public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enforced, RuleScope scope)
+        implements AffinityRuleBuilder.With {
     /** What a rule asks for. */
     public enum Kind {
         /** All on one host, or in one rack or site. */
@@ -43,10 +46,6 @@ public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enfor
     /** Creates a rule about hosts. */
     public AffinityRule(String name, Kind kind, List<VmId> vms, boolean enforced) {
         this(name, kind, vms, enforced, RuleScope.HOST);
-    }
-
-    public AffinityRule withVms(List<VmId> others) {
-        return new AffinityRule(name, kind, others, enforced, scope);
     }
 
     /** Returns the rule for its other VMs. Empty if only one is left. */

@@ -1,5 +1,6 @@
 package io.drover.model.settings;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +18,15 @@ import java.util.stream.Stream;
  * @param encryptedSecrets empty if it has none
  * @param host the host that a BMC was tested for; otherwise {@link TestedHost#NONE}
  */
+@RecordBuilder
 public record Integration(
         IntegrationType type,
         String name,
         Map<String, String> values,
         Set<String> secretNames,
         String encryptedSecrets,
-        TestedHost host) {
+        TestedHost host)
+        implements IntegrationBuilder.With {
     public Integration {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
         secretNames = Collections.unmodifiableSet(new TreeSet<>(secretNames));
@@ -49,10 +52,6 @@ public record Integration(
 
     static String titleOf(IntegrationType type, String name) {
         return type.word() + " " + name;
-    }
-
-    public Integration withEncryptedSecrets(String encrypted) {
-        return new Integration(type, name, values, secretNames, encrypted, host);
     }
 
     /** Returns the text that its secrets are bound to, so that an edited record cannot send them elsewhere. */

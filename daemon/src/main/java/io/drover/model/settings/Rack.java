@@ -2,6 +2,7 @@ package io.drover.model.settings;
 
 import io.drover.model.Names;
 import io.drover.model.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
@@ -12,7 +13,8 @@ import java.util.List;
  * @param link bytes per second of each host's migration network; 0 for the cluster's setting
  * @param uplink bytes per second to and from other racks; 0 if that is no bottleneck
  */
-public record Rack(String name, String site, List<NodeId> nodes, long link, long uplink) {
+@RecordBuilder
+public record Rack(String name, String site, List<NodeId> nodes, long link, long uplink) implements RackBuilder.With {
 
     /**
      * Checks the values.
@@ -29,9 +31,5 @@ public record Rack(String name, String site, List<NodeId> nodes, long link, long
             throw new IllegalArgumentException(
                     "rack '" + name + "' (expected: at least one node, and no negative rate)");
         }
-    }
-
-    public Rack withNodes(List<NodeId> others) {
-        return new Rack(name, site, others, link, uplink);
     }
 }

@@ -1,5 +1,7 @@
 package io.drover.model.update;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /**
  * What emptying a node does about the VMs that do not leave by live migration.
  *
@@ -10,13 +12,15 @@ package io.drover.model.update;
  * @param leavesRoles whether the node stays in service in its Windows cluster, because its host only leaves Drover
  * @param prefersPlannedFailovers whether {@code immovable} applies only to the VMs that no planned failover moves
  */
+@RecordBuilder
 public record DrainPolicy(
         boolean force,
         boolean leavesOthers,
         Immovable immovable,
         boolean defersPlannedFailovers,
         boolean leavesRoles,
-        boolean prefersPlannedFailovers) {
+        boolean prefersPlannedFailovers)
+        implements DrainPolicyBuilder.With {
     /** Interrupts no VM, and fails if one is left. Operations that empty no node have it too. */
     public static final DrainPolicy DEFAULT = new DrainPolicy(false, false, Immovable.FAIL);
 
@@ -26,21 +30,11 @@ public record DrainPolicy(
     }
 
     public DrainPolicy deferringPlannedFailovers() {
-        return new DrainPolicy(force, leavesOthers, immovable, true, leavesRoles, prefersPlannedFailovers);
-    }
-
-    public DrainPolicy withForce(boolean force) {
-        return new DrainPolicy(
-                force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefersPlannedFailovers);
-    }
-
-    public DrainPolicy withImmovable(Immovable immovable) {
-        return new DrainPolicy(
-                force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefersPlannedFailovers);
+        return withDefersPlannedFailovers(true);
     }
 
     public DrainPolicy preferringPlannedFailovers(boolean prefers) {
-        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefers);
+        return withPrefersPlannedFailovers(prefers);
     }
 
     /** Returns whether a VM that is set to move by a planned failover does so. */

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.node.LiveNode;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +18,10 @@ import java.util.Optional;
  *     release up to 0.6.0 began the turn
  * @param roles the same for its Windows cluster's roles, by the names of their groups
  */
+@RecordBuilder
 public record HostTurn(
-        NodeId node, OperationId drain, Optional<OrderedReboot> reboot, List<VmId> vms, List<String> roles) {
+        NodeId node, OperationId drain, Optional<OrderedReboot> reboot, List<VmId> vms, List<String> roles)
+        implements HostTurnBuilder.With {
     public HostTurn {
         vms = List.copyOf(vms);
         roles = List.copyOf(roles);
@@ -30,8 +33,4 @@ public record HostTurn(
      * @param bootId the host's {@linkplain LiveNode#bootId boot id} at that time; empty if its agent reports none
      */
     public record OrderedReboot(Instant at, String bootId) {}
-
-    public HostTurn withReboot(Optional<OrderedReboot> next) {
-        return new HostTurn(node, drain, next, vms, roles);
-    }
 }

@@ -1,6 +1,7 @@
 package io.drover.model.vm;
 
 import io.drover.model.text.Words;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -14,8 +15,9 @@ import java.util.stream.Stream;
  * @param processor QEMU's name of a processor model
  * @param macAddresses in lower case; one for each of the VM's networks once the VM is added
  */
-public record MachineSpec(
-        String type, String processor, Firmware firmware, DiskBus diskBus, List<String> macAddresses) {
+@RecordBuilder
+public record MachineSpec(String type, String processor, Firmware firmware, DiskBus diskBus, List<String> macAddresses)
+        implements MachineSpecBuilder.With {
     /** The most network cards of a guest. */
     public static final int CARDS_MAX = 8;
 
@@ -103,9 +105,5 @@ public record MachineSpec(
 
     private static IllegalArgumentException malformed(String what, String value, String expected) {
         return new IllegalArgumentException(what + " '" + value + "' (expected: " + expected + ")");
-    }
-
-    public MachineSpec withMacAddresses(List<String> addresses) {
-        return new MachineSpec(type, processor, firmware, diskBus, addresses);
     }
 }

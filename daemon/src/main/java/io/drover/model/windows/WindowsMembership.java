@@ -1,6 +1,7 @@
 package io.drover.model.windows;
 
 import io.drover.model.text.Printable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param late the order whose call has paused or resumed the node after the order was over
  * @param powerAnswers empty from an agent up to release 0.8.0, which stops and starts no role
  */
+@RecordBuilder
 public record WindowsMembership(
         WindowsCluster cluster,
         Optional<WindowsOrder> obeyed,
@@ -21,10 +23,12 @@ public record WindowsMembership(
         List<SignalReport> signals,
         List<RoleAnswer> roleAnswers,
         Optional<WindowsOrder> late,
-        Optional<List<PowerAnswer>> powerAnswers) {
+        Optional<List<PowerAnswer>> powerAnswers)
+        implements WindowsMembershipBuilder.With {
     public WindowsMembership {
         refusal = Printable.line(refusal);
         signals = List.copyOf(signals);
+        roleAnswers = List.copyOf(roleAnswers);
     }
 
     /** Describes what a poll has found, without any signal. */
@@ -32,21 +36,8 @@ public record WindowsMembership(
         this(cluster, obeyed, refusal, List.of(), List.of(), Optional.empty(), Optional.empty());
     }
 
-    public WindowsMembership withSignals(List<SignalReport> read) {
-        return new WindowsMembership(cluster, obeyed, refusal, read, roleAnswers, late, powerAnswers);
-    }
-
-    public WindowsMembership withRoleAnswers(List<RoleAnswer> answers) {
-        return new WindowsMembership(cluster, obeyed, refusal, signals, List.copyOf(answers), late, powerAnswers);
-    }
-
-    public WindowsMembership withLate(Optional<WindowsOrder> order) {
-        return new WindowsMembership(cluster, obeyed, refusal, signals, roleAnswers, order, powerAnswers);
-    }
-
     public WindowsMembership withPowerAnswers(List<PowerAnswer> answers) {
-        return new WindowsMembership(
-                cluster, obeyed, refusal, signals, roleAnswers, late, Optional.of(List.copyOf(answers)));
+        return withPowerAnswers(Optional.of(List.copyOf(answers)));
     }
 
     /** Returns what the agent says about this order. */

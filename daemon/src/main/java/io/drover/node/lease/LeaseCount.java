@@ -1,6 +1,7 @@
 package io.drover.node.lease;
 
 import io.drover.model.node.LeaseState;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,7 +14,9 @@ import java.util.Optional;
  * @param revoked whether the incarnation gets no more promises
  * @param votersVersion the version of the voter set that the lease relies on; 0 while an inherited lease may count
  */
-record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, boolean revoked, long votersVersion) {
+@RecordBuilder
+record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, boolean revoked, long votersVersion)
+        implements LeaseCountBuilder.With {
     /** Returns the tally of an incarnation that has no promise yet. */
     static LeaseCount inheriting(long incarnation, LeaseMoments inherited) {
         return new LeaseCount(incarnation, LeaseMoments.NONE, inherited, false, 0);
@@ -24,10 +27,6 @@ record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, bo
         return of == incarnation
                 ? new LeaseCount(incarnation, own.orLater(lease), inherited, revoked, votersVersion)
                 : withInherited(inherited.orLater(lease));
-    }
-
-    LeaseCount withInherited(LeaseMoments left) {
-        return new LeaseCount(incarnation, own, left, revoked, votersVersion);
     }
 
     /** Returns an incarnation's lease state, which is {@link LeaseState#NONE} before its first promise. */
