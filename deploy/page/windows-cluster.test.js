@@ -102,6 +102,17 @@ test("a role is live migrated, and the operation lists it", async () => {
   await shows("[data-node=node2] .role", "SQL01");
 });
 
+test("a good update leaves the cluster green, and its past without an outage", async () => {
+  await shows(".verdict.good #verdict", SOUND);
+  await inspect("windows-updated");
+  await open("Incidents");
+  await shows("main", "The event history contains no incident.");
+  await inspect("windows-updated-incidents");
+  await open("Uptime");
+  await shows("main", /All 4 VMs.*No outages\./s);
+  await inspect("windows-updated-uptime");
+});
+
 test("a failed role is a problem, and stays on its host", async () => {
   await shows("#problems li", /SQL01.* has failed.*Failover Cluster Manager/s);
   await shows("[data-node=node1] .role.bad", /SQL01\s+failed/);
@@ -160,6 +171,7 @@ test("without its witness too, the survivor says that all roles are off", async 
   await emulate("cluster/witness", { state: "failed" });
   await shows(".verdict.bad #verdict", /roles are off/);
   await inspect("windows-stopped");
+  assert.doesNotMatch(await page.locator("main").innerText(), /start pending/i);
   await open("Incidents");
   await shows("[aria-labelledby=summary]", /Windows cluster stopped.*DC01.*still down/s);
   await inspect("windows-stopped-incident");

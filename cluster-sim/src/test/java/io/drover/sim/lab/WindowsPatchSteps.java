@@ -50,6 +50,7 @@ interface WindowsPatchSteps {
         assertThat(nodes().rolesOn("node1")).containsExactlyInAnyOrder("DC01", "SQL01");
         assertThat(nodes().restarts()).isEqualTo(restarts);
         assertThat(nodes().inbox().messages()).singleElement().asString().doesNotContain("WARNING", "CRITICAL");
+        nodes().browser().passes("a good update leaves the cluster green, and its past without an outage");
     }
 
     @Test

@@ -170,7 +170,6 @@ export function evictionButtons(host) {
   if (!may("administrator")) return nothing;
 
   return [
-    isLost(host) && host.vms.length ? button(host, confirmation(host.name)) : nothing,
     isLost(host) ? button(host, { verb: "Replace", title: `Replace ${host.name}`, planner: planReplacement, hasSuccessor: true }) : nothing,
     button(host, { verb: "Evict", title: `Evict ${host.name}`, planner: planEviction }),
   ];

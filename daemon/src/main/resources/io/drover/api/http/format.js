@@ -76,11 +76,12 @@ export function some(names, count = names.length, most = 3) {
 const WAITS = { decision_needed: "DecisionNeeded", host_out_of_service: "WaitingForHost", planned_failover: "PlannedFailover" };
 
 /**
- * A VM that is off although it should run is waiting for something. Only some waits end by themselves.
+ * A VM that is off although it should run is waiting for something. Only some waits end by themselves. A role that is
+ * off waits for no start by Drover.
  * @param {api.VmStatus} vm
  */
-export function stateOf({ state, desired, cause }) {
-  const isWaiting = state === "Off" && desired === "Running";
+export function stateOf({ state, desired, cause, windowsRole }) {
+  const isWaiting = state === "Off" && desired === "Running" && !windowsRole;
   return isWaiting || cause === "decision_needed" ? (WAITS[cause] ?? "StartPending") : state;
 }
 
