@@ -68,12 +68,17 @@ final class DrainedIsEmpty extends Invariant {
                 .forEach(vm -> broken(drained + " is drained, and " + vm.id() + " is " + vm.phase()));
     }
 
-    /** Asks the hypervisor, because the operation may be stored before the record of a VM that has finished moving. */
+    /**
+     * Asks the hypervisor, because the operation may be stored before the record of a VM that has finished moving. What a
+     * guest leaves behind is of no use once that guest runs on its target.
+     */
     private boolean isThere(VmId vm, NodeId host) {
+        boolean runs = cluster.world().machines().stream()
+                .anyMatch(any -> any.hypervisor().isExecuting(vm));
         return cluster.machine(host)
                 .hypervisor()
                 .state(vm)
-                .filter(GuestState::isHere)
+                .filter(state -> state.isHere() && !(state == GuestState.DEPARTED && runs))
                 .isPresent();
     }
 }

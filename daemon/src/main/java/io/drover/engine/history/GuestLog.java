@@ -36,6 +36,9 @@ public final class GuestLog {
     /** A run is dropped if a later one of the same VM has lasted until this long after it. */
     private static final Duration KEPT = Duration.ofDays(30);
 
+    /** The length of the run that stands for a guest which was found down after a gap. Real polls are never so close. */
+    static final Duration LAST_MOMENT = Duration.ofMillis(1);
+
     private static final Set<OutageCause> LIKE_A_PERSON = EnumSet.of(OutageCause.STOPPED, OutageCause.PAUSED);
 
     private final String bootId;
@@ -179,7 +182,7 @@ public final class GuestLog {
         GuestRun lastMoment = Objects.requireNonNull(running.get(vm))
                 .withEarliestStart(Optional.empty())
                 .withOffSince(Optional.empty())
-                .withSince(foundAt.minusMillis(1))
+                .withSince(foundAt.minus(LAST_MOMENT))
                 .withUntil(foundAt)
                 .withEnd(Optional.of(cause));
         end(vm, isFoundDown ? OutageCause.UNSEEN : cause, Optional.empty());

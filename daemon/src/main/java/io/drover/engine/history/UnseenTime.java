@@ -193,7 +193,14 @@ final class UnseenTime {
                 // If the VM has run again since, that run's end is the one that matters.
                 .filter(last -> running.parts(last.getKey(), time).stream()
                         .allMatch(later -> later.from().equals(last.getKey())))
+                .filter(last -> !hasRecovered(last.getKey(), time))
                 .map(Map.Entry::getValue);
+    }
+
+    /** Returns whether an outage in a period was followed by uptime. The run that began then may not be reported yet. */
+    private boolean hasRecovered(Instant from, Instant to) {
+        return down.parts(from, to).stream()
+                .anyMatch(part -> !part.value().isUnknown() && part.to().isBefore(to) && !down.covers(part.to(), to));
     }
 
     private Optional<DownReason> afterUptime(PeriodMap.Part<DownReason> gap, Optional<DownReason> reported) {

@@ -10,6 +10,7 @@ import io.drover.model.history.VmFact;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,9 @@ public final class VmTimeline {
     }
 
     private void resolve(ReportedRuns reported) {
-        List<GuestRun> logged = reported.all();
+        List<GuestRun> all = reported.all();
+        List<GuestRun> logged =
+                all.stream().filter(run -> !isOfFormerHost(run, all)).toList();
         NavigableSet<Instant> realReturns = new TreeSet<>(returns.keySet());
         List<GuestRun> runs = new ArrayList<>();
         returns.forEach((back, host) -> runs.add(moment(back, host)));
@@ -120,6 +123,24 @@ public final class VmTimeline {
         logged.stream().filter(run -> hasOutlastedSilence(run, logged)).forEach(this::doubtLoss);
         bridgeMoments(realReturns);
         separateFlickers(logged);
+    }
+
+    /**
+     * Returns whether a host has only found its guest down after a gap in its polls, in which the VM has run and stopped
+     * on another. That guest is a leftover, and says nothing about the VM.
+     */
+    private static boolean isOfFormerHost(GuestRun run, List<GuestRun> all) {
+        if (run.end().isEmpty() || !run.since().plus(GuestLog.LAST_MOMENT).equals(run.until())) {
+            return false;
+        }
+        return all.stream()
+                .filter(earlier -> earlier.since().isBefore(run.since()) && !earlier.mayBeOfCopy())
+                .max(Comparator.comparing(GuestRun::since))
+                .filter(last -> !last.host().equals(run.host()))
+                .flatMap(GuestRun::end)
+                // A guest that has vanished there may have come back.
+                .filter(cause -> cause != OutageCause.UNSEEN)
+                .isPresent();
     }
 
     /** Returns whether a host found a guest working at both ends of a gap in its polls, and no other had it between. */

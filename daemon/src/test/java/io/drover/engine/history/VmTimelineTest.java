@@ -114,4 +114,27 @@ class VmTimelineTest {
 
         assertThat(withoutCoordinator(8, 98).down().at(at(12))).contains(DownReason.UNKNOWN);
     }
+
+    @Test
+    void aPauseThatHasEndedDoesNotExplainTheNextSilence() {
+        add(run("hv1", OutageCause.PAUSED), 0, 61);
+        add(lapse(OutageCause.PAUSED, "hv1", ""), 61, 66);
+
+        assertThat(withoutCoordinator(73, 80).down().at(at(75))).contains(DownReason.UNKNOWN);
+    }
+
+    @Test
+    void whatAFormerHostFindsWhenItWakesChangesNoOutage() {
+        add(run("hv1", OutageCause.UNSEEN), 1, 14);
+        add(run("hv2", OutageCause.PAUSED), 34, 47);
+        add(run("hv2"), 160, 200);
+        List<PeriodMap.Part<DownReason>> told =
+                withoutCoordinator(40, 170).down().parts();
+
+        add(run("hv1", OutageCause.PAUSED), 99.999, 100);
+
+        assertThat(told)
+                .containsExactly(new PeriodMap.Part<>(at(47), at(160), new DownReason(OutageCause.PAUSED, "hv2")));
+        assertThat(withoutCoordinator(40, 170).down().parts()).isEqualTo(told);
+    }
 }

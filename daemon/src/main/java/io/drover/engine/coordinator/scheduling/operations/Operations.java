@@ -305,7 +305,11 @@ public final class Operations {
         staying.put("the deadline passed while it was moving", onTheirWay);
         if (operation.emptiesNode()) {
             NodeId node = operation.node().orElseThrow();
-            staying.put(ClusterView.TOO_OLD, unreadable(round.view(), node));
+            staying.put(
+                    ClusterView.TOO_OLD,
+                    unreadable(round.view(), node).stream()
+                            .filter(vm -> !hasFailedFor(operation, vm))
+                            .toList());
             if (operation.mindsOthers()) {
                 staying.putAll(Obstacles.vmsByReason(OtherVms.left(round.view(), node)));
             }
@@ -329,15 +333,19 @@ public final class Operations {
                         .by(ended.actor()));
     }
 
+    private static boolean hasFailedFor(Operation operation, VmId vm) {
+        return operation
+                .step(vm)
+                .filter(step -> step.state() == StepState.FAILED)
+                .isPresent();
+    }
+
     /** Returns the VMs assigned to, arriving at or leaving the node. A drain stays open until they settle. */
     private static List<VmId> onTheirWay(Round round, Operation operation) {
         NodeId node = operation.node().orElseThrow();
         // A failed step has reported its planned failover already, and one whose other host is lost may last for ever.
         Stream<VmRecord> failingOver = PlannedFailovers.needing(round.view(), round.vms(), node).stream()
-                .filter(vm -> operation
-                        .step(vm.id())
-                        .filter(step -> step.state() == StepState.FAILED)
-                        .isEmpty())
+                .filter(vm -> !hasFailedFor(operation, vm.id()))
                 .filter(vm -> vm.phase()
                         .node()
                         .filter(host -> Reports.isHeard(round.view(), host))
