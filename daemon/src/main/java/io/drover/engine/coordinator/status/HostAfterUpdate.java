@@ -119,12 +119,20 @@ public final class HostAfterUpdate {
                 view.vms().values().stream().filter(vm -> failureOnHost(vm).isPresent());
         Stream<Optional<Finding<UpdateWait>>> ofVms =
                 Stream.concat(own, failedHere).map(vm -> ofVm(vm, states));
-        // An administrator who has drained the host meanwhile keeps it paused and empty.
-        Stream<Optional<Finding<UpdateWait>>> ofHost =
-                host.record().mode() == NodeMode.ACTIVE ? Stream.of(ofWindowsPause(), ofRoles()) : Stream.empty();
-        return Stream.concat(ofHost, ofVms)
+        return Stream.concat(ofHost(), ofVms)
                 .flatMap(Optional::stream)
                 .min(Comparator.comparing(shortfall -> !shortfall.isLasting()));
+    }
+
+    /**
+     * An administrator who has drained the host meanwhile keeps it paused and empty. A stop of the cluster pauses the host
+     * too, but only puts off the return of its roles.
+     */
+    private Stream<Optional<Finding<UpdateWait>>> ofHost() {
+        if (host.record().mode() == NodeMode.ACTIVE) {
+            return Stream.of(ofWindowsPause(), ofRoles());
+        }
+        return view.clusterStop().isPresent() ? Stream.of(ofRoles()) : Stream.empty();
     }
 
     private Optional<Finding<UpdateWait>> ofWindowsPause() {
