@@ -27,6 +27,9 @@ final class LapseBook {
     /** The time of the last confirmation; before the first, when the book was begun. */
     private Instant confirmedAt;
 
+    /** When a confirmation last ended an outage. */
+    private Instant recoveredAt = Instant.MIN;
+
     private boolean hasWorked;
 
     /** Where the VM is taken to be; empty if that is unknown. */
@@ -56,6 +59,11 @@ final class LapseBook {
         return time.isAfter(confirmedAt.plus(ShiftRecorder.GAP_MAX));
     }
 
+    /** Returns whether an outage has ended after this time. */
+    boolean hasRecoveredSince(Instant time) {
+        return recoveredAt.isAfter(time);
+    }
+
     String host() {
         return host;
     }
@@ -79,6 +87,7 @@ final class LapseBook {
     void confirm(String by, Instant at) {
         if (isInOutage()) {
             close(at, by);
+            recoveredAt = at;
         } else if (!isOverdue(at)) {
             // A short gap is uptime only between two confirmations.
             close(hasWorked ? confirmedAt : at, by);

@@ -98,7 +98,8 @@ final class LapseTracker {
             return;
         }
         // A crash and its restart may both fall between two polls.
-        failure.ifPresent(found -> noteFailure(found, now));
+        failure.filter(found -> confirmation.isEmpty() || !isOfEndedOutage(found, view, now))
+                .ifPresent(found -> noteFailure(found, now));
         confirmation.ifPresent(found -> confirm(found, now));
         lack.ifPresent(cause -> noteLack(vm, view, cause, now));
     }
@@ -147,6 +148,12 @@ final class LapseTracker {
                     && failure.at().isAfter(view.now().minus(UnseenTime.SHORT)));
         }
         return lastFailure.equals(before) ? Optional.empty() : lastFailure;
+    }
+
+    /** A host restarts its guest at once, but may store the failure only seconds later. Its clock may be a little ahead. */
+    private boolean isOfEndedOutage(VmFailure failure, ClusterView view, Instant now) {
+        Instant failedAt = now.minus(Duration.between(failure.at(), view.now()));
+        return book.hasRecoveredSince(failedAt.minus(ShiftRecorder.GAP_MAX));
     }
 
     private void noteFailure(VmFailure failure, Instant now) {

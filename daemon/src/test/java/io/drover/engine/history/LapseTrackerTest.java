@@ -63,4 +63,29 @@ class LapseTrackerTest {
                 .extracting(Lapse::cause, Lapse::host)
                 .containsExactly(OutageCause.HOST_LOST, "hv2");
     }
+
+    @Test
+    void aFailureThatIsStoredAfterTheRestartIsNoSecondOutage() {
+        List<Lapse> ended = new ArrayList<>();
+        Instant start = cluster.now();
+        ClusterView view = cluster.view();
+        ClusterView withoutReports = view.with().nodes(new TreeMap<>()).build();
+        WindowsClusters windows = new WindowsClusters(view);
+        NodeId host = new NodeId("hv2");
+        VmRecord running = cluster.vm("web");
+        LapseTracker tracker = new LapseTracker(running.id(), start, false, ended::add);
+
+        tracker.poll(
+                VmRecordBuilder.builder(running).phase(new Phase.Assigned(host)).build(),
+                withoutReports,
+                windows,
+                start);
+        tracker.poll(running, view, windows, start.plusSeconds(4));
+        tracker.poll(running, view, windows, start.plusSeconds(7));
+        VmFailure late = new VmFailure(view.now().minusSeconds(7), host, "crash");
+        tracker.poll(running.withFailure(late), view, windows, start.plusSeconds(10));
+
+        assertThat(ended).map(Lapse::cause).containsExactly(OutageCause.NOT_STARTED);
+        assertThat(tracker.current(start.plusSeconds(10))).isEmpty();
+    }
 }
