@@ -165,7 +165,12 @@ final class VmWork {
                 && (vm.spec().isUnleased()
                         ? host.record().isConfirmedOff() || PowerReadings.isOffNow(host, view)
                         : !new SilentHost(view, host).mayStillRun(vm));
-        if (vm.isParked() || vm.has(OutsideAct.Kind.SAVED) || isProvedOff) {
+        // The record has only the order to save, which a host that last reported the guest running may not have obeyed.
+        boolean wasLastRunning = host != null
+                && host.guest(vm.id())
+                        .filter(guest -> guest.state().isExecuting())
+                        .isPresent();
+        if ((vm.isParked() && !wasLastRunning) || vm.has(OutsideAct.Kind.SAVED) || isProvedOff) {
             return intent(vm, view).orElse(OutageCause.HOST_LOST);
         }
         return OutageCause.UNSEEN;
