@@ -77,6 +77,8 @@ public record Fault(
         return with().nodes(nodes).vms(vms).build();
     }
 
+    /** Also drops what {@link #withToDo} has said. */
+    @Override
     public Fault withRemedy(FaultRemedy remedy) {
         return with().remedy(remedy).ownToDo(Optional.empty()).build();
     }
