@@ -98,11 +98,11 @@ public final class MovePlanner {
             String why = reserved.equals(step.previewed()) ? "as previewed" : Destinations.RESERVED;
             return new Target(there.target(), operation.target().isPresent() ? there.why() : why);
         }
-        if (reserved.isPresent() && reserved.equals(step.previewed()) && round.migrationsOf(reserved.get()) > 0) {
-            return new Blocked(Obstacles.arrivalsFirst(reserved.get()));
-        }
         if (reserved.isPresent() && isRoomComing(round, vm.id())) {
             return new Blocked(Obstacles.roomComing(vm.id(), reserved.get()));
+        }
+        if (reserved.isPresent() && reserved.equals(step.previewed()) && round.migrationsOf(reserved.get()) > 0) {
+            return new Blocked(Obstacles.arrivalsFirst(reserved.get()));
         }
         Choice choice = Destinations.toMove(
                 round, hosts, vm, source, Destinations.refusedBy(round, operation, step), wanted(operation, step));

@@ -5,7 +5,6 @@ import io.drover.model.VmId;
 import io.drover.model.operation.RoleStep;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.vm.MoveKind;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,15 +19,13 @@ import java.util.stream.Stream;
  * @param roles the roles that a Windows failover cluster is to move
  * @param doubts why each planned move that has not earned a yes may fail or wait; each names its VM
  */
-@RecordBuilder
 public record Plan(
         List<Move> moves,
         List<Obstacle> blocked,
         List<String> notes,
         List<ReplicaRecovery> replicas,
         List<RoleMove> roles,
-        List<Obstacle> doubts)
-        implements PlanBuilder.With {
+        List<Obstacle> doubts) {
 
     public static final Plan EMPTY = new Plan(List.of(), List.of());
 
@@ -51,12 +48,34 @@ public record Plan(
         this(moves, blocked, List.of());
     }
 
+    public Plan withNotes(List<String> notes) {
+        return new Plan(moves, blocked, notes, replicas, roles, doubts);
+    }
+
     public Plan withFurtherNotes(List<String> further) {
         return withNotes(Stream.concat(notes.stream(), further.stream()).toList());
     }
 
+    public Plan withReplicas(List<ReplicaRecovery> replicas) {
+        return new Plan(moves, blocked, notes, replicas, roles, doubts);
+    }
+
+    public Plan withRoles(List<RoleMove> roles) {
+        return new Plan(moves, blocked, notes, replicas, roles, doubts);
+    }
+
     public Plan withFurtherDoubts(List<Obstacle> further) {
-        return withDoubts(Stream.concat(doubts.stream(), further.stream()).toList());
+        return new Plan(
+                moves,
+                blocked,
+                notes,
+                replicas,
+                roles,
+                Stream.concat(doubts.stream(), further.stream()).toList());
+    }
+
+    public Plan withBlocked(List<Obstacle> blocked) {
+        return new Plan(moves, blocked, notes, replicas, roles, doubts);
     }
 
     /**
